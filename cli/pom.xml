@@ -29,6 +29,11 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-sdk</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-watcher</artifactId></dependency>
+    <dependency>
+      <groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId>
+      <!-- Only Meshspan's own build reads these sources. -->
+      <exclusions><exclusion><groupId>io.opentelemetry.semconv</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- so that "meshspan config" tries a file that an application will read -->
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-extension-declarative-config</artifactId><scope>runtime</scope></dependency>
     <!-- parses that file -->
@@ -37,6 +42,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- parquet-java, with stand-ins for the few classes of Hadoop that it names -->
     <dependency><groupId>blue.strategic.parquet</groupId><artifactId>parquet-floor</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -25,8 +25,9 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- only so that the agent is built before the archives, and deployed before the tests look for it -->
+    <!-- only so that the agent and the plugin are built before the archives, and deployed before the tests look for them -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-extension</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-maven-plugin</artifactId><type>pom</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

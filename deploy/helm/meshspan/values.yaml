@@ -27,6 +27,9 @@ persistence:
 # The content of a settings file: docs/diagnosis/rules.md.
 diagnosis: {}
 
+# The YAML text of your own families, by name: --set-file families.paxos=families/paxos.yaml
+families: {}
+
 serviceMonitor:
   enabled: false # needs the Prometheus Operator
   interval: 30s

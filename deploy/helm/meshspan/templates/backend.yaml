@@ -36,7 +36,15 @@
   {{- $_ := set $volumes "/etc/meshspan/diagnosis" (dict "configMap" (dict "name" $name)) }}
 {{- end }}
 
-{{- include "meshspan.deployment" (dict "root" . "name" $name "component" "backend" "pod" .Values "args" $args "volumes" $volumes) }}
+{{- $pod := deepCopy .Values }}
+{{- with .Values.families }}
+  {{- $args = append $args "--families=/etc/meshspan/families" }}
+  {{- $_ := set $volumes "/etc/meshspan/families" (dict "configMap" (dict "name" (print $name "-families"))) }}
+  {{- /* The backend reads families only at its start, so a change must replace the pod. */}}
+  {{- $_ := set $pod "podAnnotations" (merge (dict "checksum/families" (toJson . | sha256sum)) ($pod.podAnnotations | default dict)) }}
+{{- end }}
+
+{{- include "meshspan.deployment" (dict "root" . "name" $name "component" "backend" "pod" $pod "args" $args "volumes" $volumes) }}
           ports:
             - {name: health, containerPort: 8888}
           startupProbe: # after a kill, the backend first reads its write-ahead log

@@ -10,6 +10,8 @@ import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.ProgramName;
 import io.meshspan.cli.common.VersionProvider;
 import io.meshspan.cli.config.ConfigCommand;
+import io.meshspan.cli.family.GenerateCommand;
+import io.meshspan.cli.family.LintCommand;
 import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.findings.ForgetCommand;
 import io.meshspan.cli.findings.SilenceCommand;
@@ -58,6 +60,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       McpCommand.class,
       CheckCommand.class,
       ConfigCommand.class,
+      GenerateCommand.class,
+      LintCommand.class,
       LoadCommand.class,
       ExportCommand.class,
       ImportCommand.class,
@@ -119,7 +123,7 @@ public final class MeshspanCli implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing command: demo, watch, up, attach, detach, identity, node, fault, status, findings,"
-            + " silence, forget, mcp, check, config, load, export, import or help");
+            + " silence, forget, mcp, check, config, generate, lint, load, export, import or help");
   }
 
   private static int reportInvalid(ParameterException e, String[] arguments) {

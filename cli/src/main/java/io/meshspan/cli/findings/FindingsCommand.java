@@ -1,11 +1,13 @@
 package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.backend.family.Families;
 import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.SpanFileSet;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.common.VersionProvider;
+import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.findings.FindingText.Detail;
 import io.meshspan.cli.input.SpanInputs;
 import io.meshspan.cli.remote.QueryOptions;
@@ -56,6 +58,7 @@ public final class FindingsCommand implements Callable<Integer> {
   @Mixin private QueryOptions query;
 
   @Mixin private SettingsOption settings;
+  @Mixin private FamiliesOption families;
 
   @Option(
       names = "--watch",
@@ -113,10 +116,11 @@ public final class FindingsCommand implements Callable<Integer> {
           spec.commandLine(),
           "--watch begins with the open findings; leave out --open and --since");
     }
-    if (settings.isSet() && files.isEmpty()) {
+    if ((settings.isSet() || families.isSet()) && files.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
-          "--diagnosis-settings applies to files of spans; a backend takes it with \"up\"");
+          (settings.isSet() ? "--diagnosis-settings" : "--families")
+              + " applies to files of spans; a backend takes it with \"up\"");
     }
     JsonNode summary =
         files.isEmpty() ? new DiagnosisClient(query.connect()).findings(mesh) : ofFiles();
@@ -171,10 +175,11 @@ public final class FindingsCommand implements Callable<Integer> {
   }
 
   private JsonNode ofFiles() {
-    DiagnosisSettings chosen = settings.read().current();
+    Families known = families.read();
+    DiagnosisSettings chosen = settings.read(known.kinds()).current();
     try {
       Replay replay = new Replay(chosen);
-      read(replay);
+      read(replay, known);
       if (replay.size() == 0) {
         throw new UserErrorException(
             "there are no spans to diagnose; "
@@ -193,10 +198,10 @@ public final class FindingsCommand implements Callable<Integer> {
     }
   }
 
-  private void read(Replay replay) {
+  private void read(Replay replay, Families known) {
     SpanInputs inputs = new SpanInputs(this::warn);
     FileReport report = new FileReport();
-    inputs.read(files, SpanFileSet.forReplay(replay, report));
+    inputs.read(files, SpanFileSet.forReplay(replay, known, report));
     inputs.print(report);
     isComplete = inputs.isComplete();
   }

@@ -29,13 +29,12 @@ public final class SettingsOption {
   }
 
   /** Reads the file; the defaults without one. */
-  public SettingsSource read() {
+  public SettingsSource read(FindingKinds kinds) {
     if (file == null) {
-      return DiagnosisSettings.DEFAULTS;
+      return DiagnosisSettings.defaultsFor(kinds);
     }
     try {
-      return SettingsFile.open(
-          file, new SettingsParser(FindingKinds.ofBuild().byName().keySet(), NearestName::to));
+      return SettingsFile.open(file, new SettingsParser(kinds, NearestName::to));
     } catch (InvalidSettingsException e) {
       throw new UserErrorException("--diagnosis-settings: " + Printable.line(e.getMessage()), e);
     }

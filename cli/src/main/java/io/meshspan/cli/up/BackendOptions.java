@@ -2,11 +2,13 @@ package io.meshspan.cli.up;
 
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
+import io.meshspan.backend.family.Families;
 import io.meshspan.backend.page.LogsLink;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.cli.common.PortOffset;
 import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.findings.SettingsOption;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -51,6 +53,7 @@ public final class BackendOptions {
   private List<String> logsLinks = new ArrayList<>();
 
   @Mixin private SettingsOption diagnosisSettings;
+  @Mixin private FamiliesOption families;
 
   @Mixin private AlertOptions alertOptions;
 
@@ -67,13 +70,14 @@ public final class BackendOptions {
   }
 
   public BackendConfig config(Ports ports) {
+    Families known = families.read();
     BackendConfig config =
         BackendConfig.on(ports)
             .withAccess(accessOptions.access())
             .withMessageLimit(receiveOptions.limit())
             .withSampling(strategies())
             .withLogsLinks(logsLinks())
-            .withDiagnosis(diagnosisSettings.read())
+            .withFamilies(known, diagnosisSettings.read(known.kinds()))
             .withAlerting(alertOptions.config(System.getenv()));
     return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
   }

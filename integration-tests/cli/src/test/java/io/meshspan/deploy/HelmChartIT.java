@@ -73,12 +73,21 @@ final class HelmChartIT {
         .contains("port-forward service/meshspan 16686", "There is no token");
     assertBackendIsThatOfTheManifests();
 
-    helm(0, "upgrade", "meshspan", ".", "--values=" + valuesOfReadme());
+    helm(
+        0,
+        "upgrade",
+        "meshspan",
+        ".",
+        "--values=" + valuesOfReadme(),
+        "--set-file=families.paxos=../../../examples/paxos/families/paxos.yaml");
     assertThat(get(DEPLOYMENTS).path("items")).hasSize(3);
     assertThat(get(DEPLOYMENTS).findValues("matchLabels"))
         .containsOnlyOnce(get(CORE + "services/meshspan").at("/spec/selector"));
     assertThat(admittedPod("meshspan-watcher-orders").findValuesAsText("secretName"))
         .containsExactlyInAnyOrder("orders-client", "meshspan-send-token");
+    assertThat(texts(admittedPod("meshspan").at("/containers/0/args")))
+        .contains("--families=/etc/meshspan/families");
+    assertThat(get(DEPLOYMENTS).findValues("checksum/families")).hasSize(1);
     assertContainersRun();
 
     helm(0, "uninstall", "meshspan");
@@ -234,6 +243,9 @@ final class HelmChartIT {
       JsonNode map = get(CORE + "configmaps/" + volume.at("/configMap/name").asText());
       for (Map.Entry<String, JsonNode> file : map.path("data").properties()) {
         Files.writeString(mount.resolve(file.getKey()), file.getValue().asText());
+      }
+      for (Map.Entry<String, JsonNode> file : map.path("binaryData").properties()) {
+        Files.write(mount.resolve(file.getKey()), file.getValue().binaryValue());
       }
     } else if (mount.endsWith("login")) {
       new JarOutputStream(Files.newOutputStream(mount.resolve("login.jar")), new Manifest())

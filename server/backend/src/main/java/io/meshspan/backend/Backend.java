@@ -13,12 +13,15 @@ import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.mcp.McpApi;
+import io.meshspan.backend.api.meshspan.LintApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
 import io.meshspan.backend.diagnosis.BackendDiagnosis;
 import io.meshspan.backend.diagnosis.LocalDiagnosis;
 import io.meshspan.backend.diagnosis.SharedDiagnosis;
+import io.meshspan.backend.family.Families;
+import io.meshspan.backend.family.LiveLint;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.metrics.BackendMetrics;
@@ -93,6 +96,8 @@ public final class Backend implements AutoCloseable {
   private final BackendDiagnosis diagnosis;
   private final SettingsSource diagnosisSettings;
   private final FindingsApi findings;
+  private final Families families;
+  private final LiveLint lint;
   private final Receivers receivers;
   private final Optional<Retention> retention;
   private final long limitBytes;
@@ -145,15 +150,19 @@ public final class Backend implements AutoCloseable {
     metrics.addConsumerGroups(diagnosis::consumerGroups);
     metrics.addDiagnosis(diagnosis.source(), diagnosis.silences(), diagnosis::deliveries);
     metrics.addTasks(scheduler::health);
+    this.families = config.families();
+    this.lint = new LiveLint(families, clock);
     this.receivers =
         new Receivers(
             spansWithLogs,
             config.receiveLimits(),
+            families::withOutcomeStatus,
             batch -> {
               List<Span> spans = LogSpans.without(batch);
               metrics.record(spans);
               addresses.observe(spans);
               nodes.observe(spans);
+              lint.observe(spans);
               diagnosis.onStored(batch);
             });
     metrics.addReceivers(receivers::countsByProtocol);
@@ -263,7 +272,7 @@ public final class Backend implements AutoCloseable {
   }
 
   private QueryService queries() {
-    return QueryService.of(spansWithLogs)
+    return QueryService.of(spansWithLogs, families.registry())
         .withArchive(archive)
         .withLimiter(memoryLimiter)
         .withNodes(nodes)
@@ -301,6 +310,7 @@ public final class Backend implements AutoCloseable {
             queries, this::statistics, scheduler::health, diagnosis.source()::findings, clock)
         .mount(server);
     findings.mount(server);
+    new LintApi(lint).mount(server);
     new TimelineApi(diagnosis.source(), queries, clock).mount(server);
     new McpApi(
             queries,

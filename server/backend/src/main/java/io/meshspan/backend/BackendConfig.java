@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.family.Families;
 import io.meshspan.backend.page.LogsLink;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
@@ -37,7 +38,8 @@ public record BackendConfig(
     SettingsSource diagnosis,
     AlertingConfig alerting,
     Optional<TraceLink> traceLink,
-    List<LogsLink> logsLinks) {
+    List<LogsLink> logsLinks,
+    Families families) {
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
@@ -70,7 +72,8 @@ public record BackendConfig(
         DiagnosisSettings.DEFAULTS,
         AlertingConfig.none(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        Families.BUILT_IN);
   }
 
   /** Free ports; {@link Backend#ports} returns them. */
@@ -95,7 +98,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   /** Stores spans in ClickHouse instead of a directory. */
@@ -111,7 +115,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withAccess(Access newAccess) {
@@ -126,7 +131,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withStoreLimits(StoreLimits limits) {
@@ -141,7 +147,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withReceiveLimits(ReceiveLimits limits) {
@@ -156,7 +163,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withMessageLimit(MessageLimit limit) {
@@ -175,10 +183,16 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withDiagnosis(SettingsSource settings) {
+    return withFamilies(families, settings);
+  }
+
+  /** Sets the families, with settings that were read for their kinds of finding. */
+  public BackendConfig withFamilies(Families known, SettingsSource settings) {
     return new BackendConfig(
         ports,
         data,
@@ -190,7 +204,8 @@ public record BackendConfig(
         settings,
         alerting,
         traceLink,
-        logsLinks);
+        logsLinks,
+        known);
   }
 
   public BackendConfig withAlerting(AlertingConfig receivers) {
@@ -205,7 +220,8 @@ public record BackendConfig(
         diagnosis,
         receivers,
         traceLink,
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withTraceLink(TraceLink link) {
@@ -220,7 +236,8 @@ public record BackendConfig(
         diagnosis,
         alerting,
         Optional.of(link),
-        logsLinks);
+        logsLinks,
+        families);
   }
 
   public BackendConfig withLogsLinks(List<LogsLink> links) {
@@ -235,6 +252,7 @@ public record BackendConfig(
         diagnosis,
         alerting,
         traceLink,
-        links);
+        links,
+        families);
   }
 }

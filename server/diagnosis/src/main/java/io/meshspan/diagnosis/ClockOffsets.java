@@ -23,7 +23,7 @@ import java.util.OptionalLong;
  *
  * <p>Each process gets one offset. A clock that jumps during the recording is not corrected.
  */
-final class ClockOffsets {
+public final class ClockOffsets {
   /** Smaller offsets do not change the order of spans, and are ignored. */
   private static final long MIN_OFFSET = SECOND;
 
@@ -39,7 +39,7 @@ final class ClockOffsets {
   private ClockOffsets() {}
 
   /** Equal resources must be the same object. */
-  static ClockOffsets of(List<Span> spans) {
+  public static ClockOffsets of(List<Span> spans) {
     Map<Long, Span> byId = new HashMap<>();
     spans.forEach(span -> byId.put(SpanKeys.of(span), span));
     ClockOffsets clocks = new ClockOffsets();
@@ -51,7 +51,8 @@ final class ClockOffsets {
     return clocks;
   }
 
-  long of(Resource resource) {
+  /** The nanoseconds by which a process's clock is ahead of its peers'. */
+  public long of(Resource resource) {
     return offsets.getOrDefault(resource, 0L);
   }
 

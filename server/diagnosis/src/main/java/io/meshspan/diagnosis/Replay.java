@@ -31,7 +31,7 @@ public final class Replay {
   private record Arrival(Span span, long at) {}
 
   public Replay(DiagnosisSettings settings) {
-    this(FindingKinds.ofBuild(), settings);
+    this(settings.kinds(), settings);
   }
 
   Replay(FindingKinds kinds, DiagnosisSettings settings) {

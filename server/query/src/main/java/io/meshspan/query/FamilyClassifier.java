@@ -1,11 +1,9 @@
 package io.meshspan.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.query.names.ConventionRegistry;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,20 +18,37 @@ public final class FamilyClassifier {
 
   // In order of precedence: a message to Amazon SQS is also an RPC, and most RPCs use HTTP.
   private static final List<String> BY_ATTRIBUTES = List.of("messaging", "db", "rpc", "http");
-  private static final Set<String> BY_NAME = Set.copyOf(registered());
 
-  private FamilyClassifier() {}
+  static final FamilyClassifier BUILT_IN = new FamilyClassifier(ConventionRegistry.BUILT_IN);
+
+  private final ConventionRegistry registry;
+  private final Set<String> byName;
+
+  FamilyClassifier(ConventionRegistry registry) {
+    this.registry = registry;
+    this.byName = Set.copyOf(registry.read().path("families").findValuesAsText("id"));
+  }
+
+  /** The registry that declares the families. */
+  public ConventionRegistry registry() {
+    return registry;
+  }
 
   /** Returns the family, or {@link #OTHER}. */
-  public static String of(Span span) {
+  public String of(Span span) {
     return ofName(span.name()).orElseGet(() -> ofAttributes(span));
   }
 
   /** Returns the registry's family for a span name. */
-  public static Optional<String> ofName(String spanName) {
+  public Optional<String> ofName(String spanName) {
     int dot = spanName.indexOf('.');
     String prefix = dot < 0 ? spanName : spanName.substring(0, dot);
-    return BY_NAME.contains(prefix) ? Optional.of(prefix) : Optional.empty();
+    return byName.contains(prefix) ? Optional.of(prefix) : Optional.empty();
+  }
+
+  /** Whether no family of the registry has the prefix of this name. */
+  public boolean isUntyped(String spanName) {
+    return ofName(spanName).isEmpty();
   }
 
   /** Whether spans with this name are a process's reports about itself. */
@@ -71,13 +86,5 @@ public final class FamilyClassifier {
   private static int rank(String key) {
     int dot = key.indexOf('.');
     return dot < 0 ? -1 : BY_ATTRIBUTES.indexOf(key.substring(0, dot));
-  }
-
-  private static Set<String> registered() {
-    Set<String> ids = new HashSet<>();
-    for (JsonNode family : ConventionRegistry.read().path("families")) {
-      ids.add(family.path("id").asText());
-    }
-    return ids;
   }
 }

@@ -30,12 +30,14 @@ final class FamilyCounter {
   private static final int SPANS_BETWEEN_CHECKS = 256;
 
   private final Map<String, FamilyCount> sums = new TreeMap<>();
+  private final FamilyClassifier classifier;
   private final BooleanSupplier isOutOfTime;
   private FamilyCount counted = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
   private long calls;
   private boolean isIncomplete;
 
-  private FamilyCounter(BooleanSupplier isOutOfTime) {
+  private FamilyCounter(FamilyClassifier classifier, BooleanSupplier isOutOfTime) {
+    this.classifier = classifier;
     this.isOutOfTime = isOutOfTime;
   }
 
@@ -47,15 +49,16 @@ final class FamilyCounter {
    */
   static FamilyCounts count(
       SpanStore store,
+      FamilyClassifier classifier,
       TimeRange range,
       UnaryOperator<SpanObserver> checking,
       BooleanSupplier isOutOfTime) {
-    FamilyCounter counter = new FamilyCounter(isOutOfTime);
+    FamilyCounter counter = new FamilyCounter(classifier, isOutOfTime);
     FamilyCount unnamed = new FamilyCount(FamilyClassifier.OTHER, 0, 0);
     for (NameCount each : store.countByName(range)) {
       FamilyCount count =
           new FamilyCount(
-              FamilyClassifier.ofName(each.name()).orElse(FamilyClassifier.OTHER),
+              classifier.ofName(each.name()).orElse(FamilyClassifier.OTHER),
               each.spans(),
               each.errors());
       if (count.name().equals(FamilyClassifier.OTHER)) {
@@ -95,8 +98,7 @@ final class FamilyCounter {
                 .<SpanPredicate>map(
                     key -> new OnAttribute(EnumSet.of(Place.SPAN), key, any -> true))
                 .toList());
-    SpanPredicate isUnnamed =
-        new SpanPredicate.OnName(name -> FamilyClassifier.ofName(name).isEmpty());
+    SpanPredicate isUnnamed = new SpanPredicate.OnName(classifier::isUntyped);
     store.sum(
         new SpanProjection(range, isUnnamed.and(hasKey), familyKeys),
         SpanGrouping.WHOLE_RANGE,

@@ -4,6 +4,7 @@ import io.meshspan.query.calls.CallCollector;
 import io.meshspan.query.calls.CallFilter;
 import io.meshspan.query.calls.CallSeries;
 import io.meshspan.query.calls.ChartSteps;
+import io.meshspan.query.names.ConventionRegistry;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.query.traceql.plan.SpanAccess;
@@ -85,6 +86,15 @@ public final class QueryService implements SpanAccess {
 
   /** Creates a service for a store, which the caller closes. */
   public static QueryService of(SpanStore store) {
+    return of(store, ConventionRegistry.BUILT_IN);
+  }
+
+  /** Creates a service that knows the families of this registry. */
+  public static QueryService of(SpanStore store, ConventionRegistry registry) {
+    FamilyClassifier classifier =
+        registry.equals(ConventionRegistry.BUILT_IN)
+            ? FamilyClassifier.BUILT_IN
+            : new FamilyClassifier(registry);
     return new QueryService(
         store,
         Optional.empty(),
@@ -93,7 +103,7 @@ public final class QueryService implements SpanAccess {
         Optional.empty(),
         new ServerAddresses(0),
         new NodeDirectory(),
-        new ConcurrentHashMap<>(),
+        new ConcurrentHashMap<>(Map.of(FamilyClassifier.class, classifier)),
         Optional.empty());
   }
 
@@ -150,6 +160,10 @@ public final class QueryService implements SpanAccess {
 
   private SpanProjection withinMesh(SpanProjection all) {
     return new SpanProjection(all.range(), withinMesh(all.predicate()), all.keys());
+  }
+
+  public FamilyClassifier classifier() {
+    return (FamilyClassifier) shared.get(FamilyClassifier.class);
   }
 
   public NodeDirectory nodes() {
@@ -484,7 +498,7 @@ public final class QueryService implements SpanAccess {
   /** Counts spans and errors by family, within the time limit. */
   public FamilyCounts families(TimeRange range) {
     return FamilyCounter.count(
-        store, range, context()::checkingSpans, new Deadline(scanTime)::isExpired);
+        store, classifier(), range, context()::checkingSpans, new Deadline(scanTime)::isExpired);
   }
 
   /**

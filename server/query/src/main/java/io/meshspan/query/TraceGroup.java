@@ -20,7 +20,8 @@ public enum TraceGroup {
     if (StreamingSpans.isStream(first)) {
       return STREAM;
     }
-    boolean isRequest = trace.spans().size() > 1 || REQUESTS.contains(FamilyClassifier.of(first));
+    boolean isRequest =
+        trace.spans().size() > 1 || REQUESTS.contains(FamilyClassifier.BUILT_IN.of(first));
     return isRequest ? REQUEST : SINGLE;
   }
 }

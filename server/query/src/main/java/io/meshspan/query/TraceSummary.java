@@ -37,11 +37,11 @@ public record TraceSummary(
     List<ServiceCount> services,
     Map<String, Integer> families) {
 
-  public static TraceSummary of(Trace trace) {
+  public static TraceSummary of(Trace trace, FamilyClassifier classifier) {
     Map<String, Integer> families = new TreeMap<>();
     int errors = 0;
     for (Span span : trace.spans()) {
-      families.merge(FamilyClassifier.of(span), 1, Integer::sum);
+      families.merge(classifier.of(span), 1, Integer::sum);
       errors += span.failed() ? 1 : 0;
     }
     Optional<Span> root = trace.root();
@@ -54,7 +54,7 @@ public record TraceSummary(
         first,
         first.service(),
         first.name(),
-        FamilyClassifier.of(first),
+        classifier.of(first),
         TraceGroup.of(trace),
         trace.startEpochNanos(),
         trace.endEpochNanos() - trace.startEpochNanos(),

@@ -3,6 +3,7 @@ package io.meshspan.backend.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.SettingsParser;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,7 +35,7 @@ class IncidentFieldsPageTest {
     Files.writeString(
         data.resolve("findings.json"), FINDINGS.replace("NOW", Instant.now().toString()));
     DiagnosisSettings settings =
-        new SettingsParser(Set.of(), (name, names) -> Optional.empty())
+        new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty())
             .parse(
                 "rules: {kind: lagging-group, severity: critical, runbook: 'https://example.com/{subject}'}");
     try (PageUnderTest page =

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.SettingsParser;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +21,7 @@ class OwnRulePageTest {
   @Test
   void theFindingOfAnOperatorsRuleSaysWhatToCheckAndIsSilencedByItsKind(Chromium chromium) {
     DiagnosisSettings settings =
-        new SettingsParser(Set.of(), (name, names) -> Optional.empty()).parse(RULE);
+        new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty()).parse(RULE);
     String spans =
         """
         {"resourceSpans": [{

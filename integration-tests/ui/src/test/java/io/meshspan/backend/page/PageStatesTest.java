@@ -98,7 +98,8 @@ class PageStatesTest {
         config.diagnosis(),
         config.alerting(),
         config.traceLink(),
-        config.logsLinks());
+        config.logsLinks(),
+        config.families());
   }
 
   @Test

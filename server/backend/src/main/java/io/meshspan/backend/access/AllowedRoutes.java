@@ -66,6 +66,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
               "/api/meshspan/findings/stream",
               "/api/meshspan/flame-graph",
               "/api/meshspan/heatmap",
+              "/api/meshspan/lint",
               "/api/meshspan/meshes",
               "/api/meshspan/names",
               "/api/meshspan/node",

@@ -9,7 +9,6 @@ import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
 import io.meshspan.backend.task.RepeatingTask;
 import io.meshspan.backend.task.Scheduler;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.state.StateStore;
@@ -103,7 +102,7 @@ final class DiagnosisLeader {
     this.sendersSavedAt = scheduler.nanoTime();
     this.baselinesDueAt = scheduler.nanoTime() + MINUTE;
     this.alerting =
-        new Alerting(() -> this.published.findings(), silences, FindingKinds.ofBuild(), scheduler)
+        new Alerting(() -> this.published.findings(), silences, settings.kinds(), scheduler)
             .withSettings(settings);
   }
 

@@ -9,7 +9,6 @@ import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.SpanQueue;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
@@ -68,7 +67,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
         Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")))
             .muting(key -> settings.current().rules().mutes(key));
     this.files =
-        new LocalFiles(directory, new Diagnosis(FindingKinds.ofBuild(), settings), scheduler.now());
+        new LocalFiles(directory, new Diagnosis(settings.kinds(), settings), scheduler.now());
     this.evaluator = files.evaluator();
     this.leader =
         new DiagnosisLeader(

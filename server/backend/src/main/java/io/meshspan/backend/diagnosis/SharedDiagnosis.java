@@ -15,7 +15,6 @@ import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
 import io.meshspan.diagnosis.coverage.Coverage;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.model.consumers.GroupLag;
@@ -214,7 +213,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   }
 
   private Runner startRunner() {
-    Diagnosis diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
+    Diagnosis diagnosis = new Diagnosis(settings.kinds(), settings);
     long start = scheduler.now() - SpanFeedReader.REPLAY;
     String key = LeaderTerm.BASELINES;
     new BaselinesFile(new BufferedState(key, documents.read(key, Function.identity()), text -> {}))

@@ -1,7 +1,10 @@
 package io.meshspan.backend.file;
 
+import io.meshspan.backend.family.Families;
+import io.meshspan.backend.family.RecordingLint;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -51,15 +54,24 @@ public final class SpanFileSet {
    *
    * @param report as for {@link #forImport}
    */
-  public static SpanFileSet forReplay(Replay replay, FileReport report) {
-    TraceBuffer buffer = new TraceBuffer(MAX_BUFFERED_BYTES, trace -> add(trace, replay), report);
+  public static SpanFileSet forReplay(Replay replay, Families families, FileReport report) {
+    return of(span -> replay.add(families.withOutcomeStatus(span)), report);
+  }
+
+  /** Checks the same spans against the registry. */
+  public static SpanFileSet forLint(RecordingLint lint, FileReport report) {
+    return of(lint::add, report);
+  }
+
+  private static SpanFileSet of(Consumer<Span> spans, FileReport report) {
+    TraceBuffer buffer = new TraceBuffer(MAX_BUFFERED_BYTES, trace -> add(trace, spans), report);
     return new SpanFileSet(SpanFileReader.forExport(), buffer, buffer::add);
   }
 
-  private static void add(List<LocatedSpan> trace, Replay replay) {
+  private static void add(List<LocatedSpan> trace, Consumer<Span> spans) {
     CalleeIds.separate(
             trace.stream().map(LocatedSpan::span).filter(FragmentMerger::isComplete).toList())
-        .forEach(replay::add);
+        .forEach(spans);
   }
 
   /**

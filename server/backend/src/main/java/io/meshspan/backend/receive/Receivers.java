@@ -44,6 +44,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The HTTP services and the UDP port that store spans. Thread-safe. */
 public final class Receivers {
@@ -62,6 +63,7 @@ public final class Receivers {
 
   private final SpanStore store;
   private final ReceiveLimits limits;
+  private final UnaryOperator<Span> normalizer;
   private final Consumer<List<Span>> observer;
   private final MessageBudget budget;
   private final Map<Protocol, ReceiveCounter> counters = new EnumMap<>(Protocol.class);
@@ -73,12 +75,18 @@ public final class Receivers {
 
   /**
    * @param store not closed by this class
+   * @param normalizer completes each span before it is stored
    * @param observer receives every batch with new spans or {@link io.meshspan.store.model.LogSpans}
    *     after it was stored, on the thread that stored it; must be fast and not throw
    */
-  public Receivers(SpanStore store, ReceiveLimits limits, Consumer<List<Span>> observer) {
+  public Receivers(
+      SpanStore store,
+      ReceiveLimits limits,
+      UnaryOperator<Span> normalizer,
+      Consumer<List<Span>> observer) {
     this.store = store;
     this.limits = limits;
+    this.normalizer = normalizer;
     this.observer = observer;
     this.budget = new MessageBudget(limits);
     this.otlp = new OtlpDecoder(limits);
@@ -89,7 +97,7 @@ public final class Receivers {
   }
 
   private Ingest ingest(Protocol protocol) {
-    return new Ingest(store, counters.get(protocol), arrivals, observer);
+    return new Ingest(store, counters.get(protocol), arrivals, normalizer, observer);
   }
 
   /** OTLP over gRPC, for {@link #GRPC_PATH}. */

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.SettingsFile;
 import io.meshspan.diagnosis.settings.SettingsParser;
 import io.meshspan.diagnosis.settings.SettingsSource;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +62,8 @@ final class SettingsReloadTest {
   void aNewRuleAppliesAndSurvivesALaterMistake(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("diagnosis.yaml"), "# nothing yet");
     SettingsSource settings =
-        SettingsFile.open(file, new SettingsParser(Set.of(), (name, names) -> Optional.empty()));
+        SettingsFile.open(
+            file, new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty()));
     try (Backend backend = Backend.start(BackendConfig.onFreePorts().withDiagnosis(settings))) {
       Files.writeString(file, RULE + "    alert: false");
       awaitText(backend, "findings", "rules_without_spans");

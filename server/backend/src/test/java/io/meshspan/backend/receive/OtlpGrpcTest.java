@@ -95,7 +95,7 @@ final class OtlpGrpcTest {
   void aBackendThatShutsDownIsUnavailableAndRetryable() {
     SpanStore closed = new MemoryStore(LIMITS);
     closed.close();
-    Receivers receiver = new Receivers(closed, ReceiveLimits.standard(), batch -> {});
+    Receivers receiver = new Receivers(closed, ReceiveLimits.standard(), span -> span, batch -> {});
     Server server =
         TestServers.builder()
             .service(Receivers.GRPC_PATH, receiver.grpc())

@@ -73,7 +73,12 @@ final class OverloadTest {
   void occupy() throws RejectedMessageException {
     other.growTo(LIMITS.inFlightBytes());
     Ingest ingest =
-        new Ingest(store, new ReceiveCounter(), new ArrivalCounter(Clock.systemUTC()), batch -> {});
+        new Ingest(
+            store,
+            new ReceiveCounter(),
+            new ArrivalCounter(Clock.systemUTC()),
+            span -> span,
+            batch -> {});
     OtlpDecoder otlp = new OtlpDecoder(LIMITS);
     server =
         TestServers.builder()
@@ -170,7 +175,11 @@ final class OverloadTest {
     IngestService service =
         service(
             new Ingest(
-                store, new ReceiveCounter(), new ArrivalCounter(Clock.systemUTC()), batch -> {}),
+                store,
+                new ReceiveCounter(),
+                new ArrivalCounter(Clock.systemUTC()),
+                span -> span,
+                batch -> {}),
             "x-protobuf",
             new OtlpHttpCodec(new OtlpDecoder(LIMITS), OtlpHttpCodec.PROTOBUF));
     var response = service.serve(ServiceRequestContext.of(request), request).aggregate();

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.settings;
 
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.support.Wildcards;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +60,19 @@ public record DiagnosisSettings(
         noLeaderFor,
         minErrorShare,
         RuleSettings.NONE);
+  }
+
+  /** The default settings for the kinds of a registry. */
+  public static DiagnosisSettings defaultsFor(FindingKinds kinds) {
+    return new DiagnosisSettings(
+        Set.of(),
+        List.of(),
+        DEFAULTS.minSilence,
+        DEFAULTS.minSlowdown,
+        DEFAULTS.clockTolerance,
+        DEFAULTS.noLeaderFor,
+        DEFAULTS.minErrorShare,
+        RuleSettings.of(kinds));
   }
 
   @Override

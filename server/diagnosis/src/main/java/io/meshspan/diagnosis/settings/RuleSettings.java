@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.settings;
 
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Severity;
 import io.meshspan.diagnosis.incident.silence.FindingMatcher;
@@ -14,11 +15,18 @@ import java.util.stream.Stream;
 /**
  * The section {@code rules} of a settings file.
  *
+ * @param registered the kinds of the registry, including those of the user's families
  * @param ownKinds the kinds that the operator declares
  * @param tunings by kind; a later one overrides an earlier one
  */
-public record RuleSettings(List<FindingKind> ownKinds, Map<String, List<Tuning>> tunings) {
-  public static final RuleSettings NONE = new RuleSettings(List.of(), Map.of());
+public record RuleSettings(
+    FindingKinds registered, List<FindingKind> ownKinds, Map<String, List<Tuning>> tunings) {
+  public static final RuleSettings NONE = of(FindingKinds.ofBuild());
+
+  /** Leaves these kinds as they are declared. */
+  public static RuleSettings of(FindingKinds registered) {
+    return new RuleSettings(registered, List.of(), Map.of());
+  }
 
   /** Whether findings fire alerts. By default all do, except hints. */
   public enum AlertMode {

@@ -40,11 +40,14 @@ final class RulesParser {
       Pattern.compile("(?i)https?://[\\w.:\\[\\]-]+([/?#][^\\s\\p{C}<>\"`|\\\\]*)?");
 
   private final Spelling spelling;
-  private final Map<String, FindingKind> kinds = new TreeMap<>(FindingKinds.ofBuild().byName());
+  private final Map<String, FindingKind> kinds;
+  private final FindingKinds registered;
   private final List<FindingKind> own = new ArrayList<>();
   private final Map<String, List<RuleSettings.Tuning>> tunings = new HashMap<>();
 
-  RulesParser(Spelling spelling) {
+  RulesParser(FindingKinds registered, Spelling spelling) {
+    this.registered = registered;
+    this.kinds = new TreeMap<>(registered.byName());
     this.spelling = spelling;
   }
 
@@ -58,7 +61,7 @@ final class RulesParser {
                 .thenComparing(each -> each.has("mesh"))
                 .thenComparing(each -> !each.has("evidence")))
         .forEach(this::tune);
-    return new RuleSettings(own, tunings);
+    return new RuleSettings(registered, own, tunings);
   }
 
   /** The registry's {@code id: finding.NAME} is accepted too, so that its entries can be copied. */

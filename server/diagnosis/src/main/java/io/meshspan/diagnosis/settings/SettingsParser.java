@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.settings;
 
 import static io.meshspan.diagnosis.settings.InvalidSettingsException.quote;
 
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.support.DurationText;
 import io.meshspan.diagnosis.support.Quantity;
 import java.time.Duration;
@@ -29,7 +30,7 @@ public final class SettingsParser {
 
   private static final Duration MAX_DURATION = Duration.ofHours(1);
 
-  private final Set<String> kinds;
+  private final FindingKinds kinds;
   private final Spelling spelling;
 
   /**
@@ -37,8 +38,8 @@ public final class SettingsParser {
    * @param nearestName suggests the intended name for a mistyped one
    */
   public SettingsParser(
-      Set<String> kinds, BiFunction<String, Collection<String>, Optional<String>> nearestName) {
-    this.kinds = new TreeSet<>(kinds);
+      FindingKinds kinds, BiFunction<String, Collection<String>, Optional<String>> nearestName) {
+    this.kinds = kinds;
     this.spelling = new Spelling(nearestName);
   }
 
@@ -61,9 +62,9 @@ public final class SettingsParser {
     RuleSettings rules =
         section
             .parse(spelling)
-            .map(root -> new RulesParser(spelling).parse(root))
-            .orElse(RuleSettings.NONE);
-    Set<String> allKinds = new TreeSet<>(kinds);
+            .map(root -> new RulesParser(kinds, spelling).parse(root))
+            .orElse(RuleSettings.of(kinds));
+    Set<String> allKinds = new TreeSet<>(kinds.byName().keySet());
     rules.ownKinds().forEach(each -> allKinds.add(each.name()));
     DiagnosisSettings defaults = DiagnosisSettings.DEFAULTS;
     return new DiagnosisSettings(

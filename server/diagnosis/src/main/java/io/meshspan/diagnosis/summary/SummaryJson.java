@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingJson;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.incident.IncidentFields;
 import io.meshspan.diagnosis.settings.RuleSettings;
@@ -82,7 +81,7 @@ public final class SummaryJson {
     List<Finding> selected =
         shown.stream().filter(each -> incidents.contains(each.incident())).toList();
     Map<Long, IncidentFields> byRoot =
-        new IncidentDescriber(FindingKinds.ofBuild(), settings, silencedBy.keySet())
+        new IncidentDescriber(settings.registered(), settings, silencedBy.keySet())
             .byRoot(selected);
     selected.forEach(
         each -> findings.add(write(each, Optional.ofNullable(silencedBy.get(each.id())), byRoot)));

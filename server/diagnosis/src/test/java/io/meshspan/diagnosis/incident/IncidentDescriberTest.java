@@ -79,7 +79,7 @@ final class IncidentDescriberTest {
 
   private IncidentFields fields(String settings) {
     SettingsParser parser =
-        new SettingsParser(KINDS.byName().keySet(), (name, names) -> Optional.empty());
+        new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty());
     return new IncidentDescriber(KINDS, parser.parse(settings).rules(), Set.of())
         .describe(incident());
   }

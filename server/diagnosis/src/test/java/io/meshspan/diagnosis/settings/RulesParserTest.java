@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class RulesParserTest {
   private final SettingsParser parser =
-      new SettingsParser(
-          FindingKinds.ofBuild().byName().keySet(), (name, names) -> Optional.empty());
+      new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty());
 
   private static List<String> examplesOfTheManual() throws IOException {
     return Pattern.compile("(?s)```yaml\\R(.*?)```")

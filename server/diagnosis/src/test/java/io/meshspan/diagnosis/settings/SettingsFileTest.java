@@ -14,8 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class SettingsFileTest {
   private final SettingsParser parser =
-      new SettingsParser(
-          FindingKinds.ofBuild().byName().keySet(), (name, names) -> Optional.empty());
+      new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty());
 
   private Path path;
   private SettingsFile file;

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.meshspan.diagnosis.finding.FindingKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,7 @@ final class SettingsParserTest {
   private final long seed = Long.getLong("test.seed", 20_261_226L);
   private final Random random = new Random(seed);
   private final SettingsParser parser =
-      new SettingsParser(Set.copyOf(KINDS), (name, names) -> Optional.empty());
+      new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty());
 
   @Test
   void readsAllSettings() {
@@ -63,7 +64,7 @@ final class SettingsParserTest {
           """
           min-silence 30s                     | line 2: "min-silence 30s" is not a setting
           threshold: 3                        | line 2: there is no setting "threshold"; the settings are ignore-kinds,
-          ignore-kinds:~- cut~- crash         | line 4: there is no kind "crash"; the kinds are clock-skew, cut,
+          ignore-kinds:~- cut~- crash         | line 4: there is no kind "crash"; the kinds are affected-service, clock-skew,
           min-silence: 30                     | line 2: min-silence cannot be "30"; write a time with its unit
           min-silence: 0s                     | line 2: min-silence cannot be "0s"
           min-silence: -5s                    | line 2: min-silence cannot be "-5s"

@@ -103,6 +103,28 @@ public record Span(
         fragment);
   }
 
+  /** A copy with another status. */
+  public Span withStatus(Status other) {
+    return new Span(
+        traceId,
+        spanId,
+        parent,
+        name,
+        kind,
+        startEpochNanos,
+        endEpochNanos,
+        other,
+        attributes,
+        events,
+        links,
+        traceState,
+        flags,
+        dropped,
+        scope,
+        resource,
+        fragment);
+  }
+
   /** A copy of another kind. */
   public Span as(SpanKind other) {
     return new Span(

@@ -159,7 +159,7 @@ final class NameScan {
   }
 
   private void addDatabasesAndQueues() {
-    Predicate<String> isUntyped = name -> FamilyClassifier.ofName(name).isEmpty();
+    Predicate<String> isUntyped = queries.classifier()::isUntyped;
     TimeRange newest =
         ScanBudget.newest(queries, range, isUntyped, MAX_APPLICATION_SPANS, ScanBudget.MAX_PASSED);
     SpanPredicate calls =

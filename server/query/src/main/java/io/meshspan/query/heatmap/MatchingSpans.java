@@ -1,7 +1,6 @@
 package io.meshspan.query.heatmap;
 
 import io.meshspan.query.Deadline;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SpanFilter;
 import io.meshspan.query.names.RenamedAttributes;
@@ -40,10 +39,9 @@ public final class MatchingSpans {
    */
   private static final SpanPredicate REQUEST =
       new SpanPredicate.Any(
-              List.of(
-                  new SpanPredicate.WithoutParent(),
-                  new SpanPredicate.OnKind(Set.of(SpanKind.SERVER))))
-          .and(new SpanPredicate.OnName(name -> FamilyClassifier.ofName(name).isEmpty()));
+          List.of(
+              new SpanPredicate.WithoutParent(),
+              new SpanPredicate.OnKind(Set.of(SpanKind.SERVER))));
 
   /** A stray request, such as a test span, must not hide all traces of a protocol. */
   private static final int MIN_REQUESTS = 10;
@@ -92,7 +90,12 @@ public final class MatchingSpans {
         RenamedAttributes.byEveryName(predicate).and(exact.orElse(SpanPredicate.anything()));
     Optional<TraceQl> onTraces = query.filter(any -> exact.isEmpty());
     MatchingSpans requests =
-        new MatchingSpans(queries, range, REQUEST.and(all), Subset.REQUESTS, onTraces);
+        new MatchingSpans(
+            queries,
+            range,
+            REQUEST.and(new SpanPredicate.OnName(queries.classifier()::isUntyped)).and(all),
+            Subset.REQUESTS,
+            onTraces);
     return subset == Subset.REQUESTS || (subset == Subset.AUTO && requests.areMany())
         ? requests
         : new MatchingSpans(queries, range, all, Subset.ALL, onTraces);

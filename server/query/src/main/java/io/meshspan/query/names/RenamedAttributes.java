@@ -23,7 +23,8 @@ import java.util.Set;
  * conventions define the old name, such as {@code thread.id}, it keeps that meaning.
  */
 public final class RenamedAttributes {
-  private static final Map<String, List<OtherName>> OTHERS = read(ConventionRegistry.read());
+  private static final Map<String, List<OtherName>> OTHERS =
+      read(ConventionRegistry.BUILT_IN.read());
 
   private RenamedAttributes() {}
 

@@ -260,7 +260,7 @@ public final class ActivityScan {
   private void summarize(ProcessExtents older) {
     Set<ProcessIdentity> members =
         sums.keySet().stream()
-            .filter(ActivityScan::isOfClusterMember)
+            .filter(this::isOfClusterMember)
             .map(key -> key.sender().process())
             .collect(Collectors.toSet());
     older.removeIf(
@@ -331,18 +331,18 @@ public final class ActivityScan {
   }
 
   private boolean isKnown(List<Key> ofProcess, long readFrom) {
-    return ofProcess.stream().noneMatch(ActivityScan::isOfClusterMember)
+    return ofProcess.stream().noneMatch(this::isOfClusterMember)
         || ofProcess.stream().mapToLong(key -> sums.get(key).count).sum() >= ENOUGH_SPANS
         || ofProcess.stream().anyMatch(key -> sums.get(key).last - readFrom >= ENOUGH_TIME);
   }
 
-  private static boolean isOfClusterMember(Key key) {
+  private boolean isOfClusterMember(Key key) {
     return isOfClusterMember(key.sender().process(), key.type().name());
   }
 
-  private static boolean isOfClusterMember(ProcessIdentity process, String spanName) {
+  private boolean isOfClusterMember(ProcessIdentity process, String spanName) {
     return !process.nodeId().isEmpty()
-        || (FamilyClassifier.ofName(spanName).isPresent() && !FamilyClassifier.isRuntime(spanName));
+        || (!queries.classifier().isUntyped(spanName) && !FamilyClassifier.isRuntime(spanName));
   }
 
   private Set<String> namesToRead(List<Key> ofProcess) {

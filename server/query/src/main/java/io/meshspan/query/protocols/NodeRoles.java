@@ -126,7 +126,7 @@ public record NodeRoles(
                   history.hasStopped(),
                   leaders.containsKey(key),
                   roles,
-                  families(history),
+                  families(history, queries.classifier()),
                   history.newest().process()));
         });
     nodes.sort(Comparator.comparing(NodeRoles::name, NodeIds.NATURAL_ORDER));
@@ -214,9 +214,9 @@ public record NodeRoles(
     return roles;
   }
 
-  private static Set<String> families(NodeHistory history) {
+  private static Set<String> families(NodeHistory history, FamilyClassifier classifier) {
     return history.oldestFirst().stream()
-        .flatMap(each -> FamilyClassifier.ofName(each.type().name()).stream())
+        .flatMap(each -> classifier.ofName(each.type().name()).stream())
         .collect(toCollection(TreeSet::new));
   }
 

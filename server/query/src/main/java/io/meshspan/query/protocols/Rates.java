@@ -75,7 +75,7 @@ public record Rates(
     Function<String, String> familyOf =
         name ->
             families.computeIfAbsent(
-                name, any -> FamilyClassifier.ofName(name).orElse(FamilyClassifier.OTHER));
+                name, any -> queries.classifier().ofName(name).orElse(FamilyClassifier.OTHER));
     Predicate<String> isWanted =
         name -> family.isEmpty() || family.get().equals(familyOf.apply(name));
     long readFrom =

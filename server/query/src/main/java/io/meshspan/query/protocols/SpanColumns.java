@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /** The attributes that a scan reads, for access by name. */
 public final class SpanColumns {
   private static final Map<String, List<String>> DECLARED =
-      ConventionRegistry.read()
+      ConventionRegistry.BUILT_IN
+          .read()
           .path("spans")
           .propertyStream()
           .collect(

@@ -3,7 +3,6 @@ package io.meshspan.query.topics;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.systems.TracedSystem;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.ProducerSend;
 import io.meshspan.query.protocols.Cell;
@@ -72,7 +71,7 @@ final class ClientScan {
     if (meshes.isEmpty()) {
       return new Topics(steps, Optional.empty(), List.of(), directory.isFull());
     }
-    Predicate<String> isUntyped = name -> FamilyClassifier.ofName(name).isEmpty();
+    Predicate<String> isUntyped = queries.classifier()::isUntyped;
     TimeRange newest =
         ScanBudget.newest(queries, range, isUntyped, MAX_SPANS, ScanBudget.MAX_PASSED);
     SpanPredicate clients = new SpanPredicate.OnKind(Set.of(SpanKind.PRODUCER, SpanKind.CONSUMER));

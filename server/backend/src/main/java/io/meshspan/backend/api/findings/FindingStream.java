@@ -14,7 +14,6 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.task.TaskMonitor;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.incident.IncidentFields;
 import io.meshspan.diagnosis.incident.silence.Silences;
@@ -168,7 +167,7 @@ final class FindingStream implements HttpService, AutoCloseable {
 
   private Map<Long, IncidentFields> describe(List<Finding> all) {
     return new IncidentDescriber(
-            FindingKinds.ofBuild(), settings.current().rules(), silences.silencedBy(all).keySet())
+            settings.kinds(), settings.current().rules(), silences.silencedBy(all).keySet())
         .byRoot(all.stream().filter(each -> !each.isWithdrawn()).toList());
   }
 

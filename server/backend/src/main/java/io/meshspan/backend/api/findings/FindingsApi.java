@@ -39,7 +39,7 @@ public final class FindingsApi implements AutoCloseable {
     this.silences = silences;
     this.settings = settings;
     Supplier<FindingKinds> kinds =
-        () -> FindingKinds.ofBuild().with(settings.current().rules().ownKinds());
+        () -> settings.kinds().with(settings.current().rules().ownKinds());
     this.controls = new ControlApi(diagnosis, silences, kinds, scheduler.clock());
     this.verdict = new VerdictApi(diagnosis, silences, settings, scheduler::now);
     this.stream =

@@ -7,7 +7,6 @@ import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.incident.IncidentFields;
@@ -29,9 +28,7 @@ record VerdictApi(
     List<Finding> findings = diagnosis.findings();
     IncidentDescriber describer =
         new IncidentDescriber(
-            FindingKinds.ofBuild(),
-            settings.current().rules(),
-            silences.silencedBy(findings).keySet());
+            settings.kinds(), settings.current().rules(), silences.silencedBy(findings).keySet());
     List<IncidentFields> open =
         Incident.of(findings).stream()
             .filter(each -> each.until().isEmpty())

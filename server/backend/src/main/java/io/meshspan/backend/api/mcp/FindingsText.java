@@ -6,7 +6,6 @@ import io.meshspan.diagnosis.coverage.EntrySummary;
 import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -57,7 +56,7 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
       MeshArgument.nameSeveral(meshes, answer);
     }
     writeCoverage(coverage);
-    IncidentDescriber describer = new IncidentDescriber(FindingKinds.ofBuild(), rules, silenced);
+    IncidentDescriber describer = new IncidentDescriber(rules.registered(), rules, silenced);
     for (Incident incident : incidents) {
       IncidentFields fields = describer.describe(incident);
       write(fields);

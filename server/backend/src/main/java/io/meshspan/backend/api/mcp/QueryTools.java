@@ -3,7 +3,6 @@ package io.meshspan.backend.api.mcp;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.names.ConventionRegistry;
 import io.meshspan.query.protocols.Completion;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.SpanSearch;
@@ -147,7 +146,7 @@ final class QueryTools {
   }
 
   private static void help(ToolRequest call, ToolResult answer) {
-    JsonNode registry = ConventionRegistry.read();
+    JsonNode registry = call.queries().classifier().registry().read();
     List<String> families = registry.path("families").findValuesAsText("id");
     Optional<String> family = call.text("family");
     if (family.isEmpty()) {

@@ -1,12 +1,12 @@
 package io.meshspan.backend.api.meshspan;
 
 import static io.meshspan.backend.api.meshspan.MeshspanResponse.route;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
-import io.meshspan.backend.api.endpoint.NotFoundException;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.task.TaskHealth;
@@ -22,7 +22,6 @@ import io.meshspan.query.directory.NameSearch;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Resource;
-import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +30,7 @@ import java.util.function.Supplier;
 
 /** The API of the page, below {@code /api/meshspan}. */
 public final class MeshspanApi {
-  private static final String REGISTRY = "/io/meshspan/conventions/registry.json";
+
   private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
   private static final int DEFAULT_NAMES = 20;
   private static final int MAX_NAMES = 1_000;
@@ -59,7 +58,7 @@ public final class MeshspanApi {
 
   public void mount(ServerBuilder server) {
     server
-        .service("/api/meshspan/registry", Endpoint.get(PlainText::of, MeshspanApi::registry))
+        .service("/api/meshspan/registry", Endpoint.get(PlainText::of, this::registry))
         .service("/api/meshspan/services", route(this::services))
         .service("/api/meshspan/families", route(this::families))
         .service("/api/meshspan/calls", route(this::calls))
@@ -71,17 +70,9 @@ public final class MeshspanApi {
     new ExportApi(queries, this::range).mount(server);
   }
 
-  private static ResponseBody registry(ApiRequest request) {
-    return new ResponseBody(
-        MediaType.JSON,
-        out -> {
-          try (InputStream registry = MeshspanApi.class.getResourceAsStream(REGISTRY)) {
-            if (registry == null) {
-              throw new NotFoundException("This build has no convention registry.");
-            }
-            registry.transferTo(out);
-          }
-        });
+  private ResponseBody registry(ApiRequest request) {
+    String json = queries.classifier().registry().json();
+    return new ResponseBody(MediaType.JSON, out -> out.write(json.getBytes(UTF_8)));
   }
 
   private ServiceList services(ApiRequest request) {

@@ -3,7 +3,6 @@ package io.meshspan.backend.api.meshspan;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.api.findings.TraceIncident;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.ServiceCount;
@@ -217,7 +216,7 @@ final class MeshspanTraceJson {
         span.kind(),
         nodeId.isEmpty() ? sender.instance().node() : nodeId,
         names.apply(span),
-        FamilyClassifier.of(span),
+        queries.classifier().of(span),
         span.scope(),
         sender);
   }

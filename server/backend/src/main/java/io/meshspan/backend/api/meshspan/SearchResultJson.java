@@ -92,7 +92,7 @@ record SearchResultJson(
 
   private void write(Trace trace, Optional<Span> match, QueryService queries, JsonGenerator json)
       throws IOException {
-    TraceSummary summary = TraceSummary.of(trace);
+    TraceSummary summary = TraceSummary.of(trace, queries.classifier());
     NodeNames names = NodeNames.of(queries, trace.spans());
     Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
     Optional<ProcessName> called =

@@ -6,15 +6,18 @@ import io.meshspan.store.SpanStore;
 import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Stores the spans of one protocol, and counts them. */
 public final class Ingest implements MessageSink {
   private final SpanStore store;
   private final ReceiveCounter counter;
   private final ArrivalCounter arrivals;
+  private final UnaryOperator<Span> normalizer;
   private final Consumer<List<Span>> observer;
 
   /**
+   * @param normalizer completes each span before it is stored
    * @param observer receives batches with new spans after they were stored, on the thread that
    *     stored them
    */
@@ -22,10 +25,12 @@ public final class Ingest implements MessageSink {
       SpanStore store,
       ReceiveCounter counter,
       ArrivalCounter arrivals,
+      UnaryOperator<Span> normalizer,
       Consumer<List<Span>> observer) {
     this.store = store;
     this.counter = counter;
     this.arrivals = arrivals;
+    this.normalizer = normalizer;
     this.observer = observer;
   }
 
@@ -51,6 +56,7 @@ public final class Ingest implements MessageSink {
   }
 
   private DecodedBatch append(DecodedBatch batch) throws RejectedMessageException {
+    batch.spans().replaceAll(normalizer);
     AppendOutcome outcome = store.append(batch.spans());
     if (outcome instanceof AppendOutcome.Refused refused) {
       throw rejected(refused.reason());

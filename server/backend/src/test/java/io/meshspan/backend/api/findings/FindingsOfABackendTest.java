@@ -15,6 +15,7 @@ import io.meshspan.backend.alerting.Findings;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.SettingsFile;
 import io.meshspan.diagnosis.settings.SettingsParser;
 import io.meshspan.diagnosis.settings.SettingsSource;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -155,7 +155,8 @@ final class FindingsOfABackendTest {
       throws Exception {
     Path file = Files.writeString(folder.resolve("diagnosis.yaml"), "# defaults");
     SettingsSource settings =
-        SettingsFile.open(file, new SettingsParser(Set.of(), (name, names) -> Optional.empty()));
+        SettingsFile.open(
+            file, new SettingsParser(FindingKinds.ofBuild(), (name, names) -> Optional.empty()));
     try (Backend backend = Backend.start(BackendConfig.onFreePorts().withDiagnosis(settings))) {
       FailedCycle.send(backend, "oslo", Instant.now());
       JsonNode incident = await().until(() -> incident(backend), JsonNode::isObject);

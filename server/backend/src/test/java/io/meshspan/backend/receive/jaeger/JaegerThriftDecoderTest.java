@@ -304,6 +304,7 @@ final class JaegerThriftDecoderTest {
         new Receivers(
             new MemoryStore(new StoreLimits(1_000, 100, 1L << 28)),
             ReceiveLimits.standard(),
+            span -> span,
             batch -> {
               throw new OutOfMemoryError("Java heap space");
             });

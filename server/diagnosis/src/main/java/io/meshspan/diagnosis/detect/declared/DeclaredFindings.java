@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.detect.declared;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
@@ -37,7 +38,7 @@ public final class DeclaredFindings {
 
   public DeclaredFindings(FindingKind kind, Nodes nodes, Reporter reporter, Runnable onDropped) {
     this.kind = kind;
-    this.isOwn = reporter.settings().rules().ownKinds().contains(kind);
+    this.isOwn = !FindingKinds.ofBuild().byName().containsKey(kind.name());
     this.nodes = nodes;
     this.reporter = reporter;
 

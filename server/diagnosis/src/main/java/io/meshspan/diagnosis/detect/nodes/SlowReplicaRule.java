@@ -6,13 +6,16 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.detect.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.report.Reporter;
 import io.meshspan.diagnosis.finding.report.Sentence;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -41,6 +44,7 @@ public final class SlowReplicaRule implements Rule {
   private static final long IDLE = 30 * MINUTE;
 
   private final Reporter reporter;
+  private final Set<String> ownSpans;
   private final BoundedMap<Key, Replica> replicas;
   private final Map<Key, Operation> operations = new HashMap<>();
   private final Set<Replica> slow = new LinkedHashSet<>();
@@ -63,18 +67,32 @@ public final class SlowReplicaRule implements Rule {
 
   public SlowReplicaRule(Reporter reporter, Runnable onActiveDropped) {
     this.reporter = reporter;
+    this.ownSpans = ownSpans(reporter.kinds());
     this.replicas =
         new BoundedMap<>(MAX_TIMINGS, each -> each.timings().lastAt, onActiveDropped, this::remove);
   }
 
+  /** The spans of users' families, except those for which a family has its own rule. */
+  private static Set<String> ownSpans(FindingKinds kinds) {
+    Set<String> names = new HashSet<>(kinds.spans());
+    names.removeAll(FindingKinds.ofBuild().spans());
+    kinds.byName().values().stream()
+        .flatMap(kind -> kind.evidence().stream())
+        .filter(each -> !each.slow().isEmpty())
+        .forEach(each -> names.remove(each.span()));
+    return names;
+  }
+
   @Override
   public void subscribe(Subscriptions spans) {
+    ownSpans.forEach(name -> spans.add(name, this::onRequest));
     spans.addRequests(this::onRequest);
   }
 
   private void onRequest(Span span, Node node, long now) {
     // A failed request has usually waited for a timeout.
     if (!node.service().hasReplicas()
+        || span.kind() != SpanKind.SERVER
         || span.failed()
         || span.name().length() > MAX_NAME
         || !node.isUp()) {

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.topology.node;
 
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.model.names.SpanNames;
 import java.util.Set;
 
@@ -30,8 +31,10 @@ final class MemberSpans {
       return false;
     }
     String family = typedSpanName.substring(0, Math.max(0, typedSpanName.indexOf('.')));
+    // A user's family may be of either sort.
+    boolean isBuiltIn = FindingKinds.ofBuild().spans().contains(typedSpanName);
     return sender.isNamed()
-        || !FAMILIES_OF_LIBRARIES.contains(family)
+        || (isBuiltIn && !FAMILIES_OF_LIBRARIES.contains(family))
         || OF_MEMBERS.contains(typedSpanName);
   }
 }

@@ -1,0 +1,138 @@
+package io.meshspan.cli.family;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.cli.CommandOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class FamilyCommandsTest {
+  private static final String FAMILIES = "--families=" + GeneratedCodeTest.FAMILIES;
+
+  private static final String LOOKUP =
+      """
+      {"resourceSpans": [{"resource": {"attributes": [
+          {"key": "service.name", "value": {"stringValue": "dht"}},
+          {"key": "mesh.node.id", "value": {"stringValue": "node-%s"}}]},
+        "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "00000000000000a1", "name": "dht.lookup",
+          "kind": 2, "startTimeUnixNano": "%s000000", "endTimeUnixNano": "%s000000", "attributes": [
+            {"key": "dht.key", "value": {"stringValue": "key-7"}},
+            {"key": "dht.result", "value": {"stringValue": "%s"}}]}]}]}]}
+      """;
+
+  @TempDir Path folder;
+
+  /** Three nodes take turns, with 30 lookups a second. */
+  private static String lookup(int number, long millis, String outcome) {
+    long start = 1_700_000_000_000L + 33L * number;
+    return LOOKUP.formatted(1 + number % 3, 1 + number, start, start + millis, outcome);
+  }
+
+  private String file(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text).toString();
+  }
+
+  @Test
+  void aFamilysRuleFiresOnAnErrorOutcomeAndCanBeTuned() throws IOException {
+    String spans = file("spans.json", lookup(0, 5, "gave_up"));
+    String settings =
+        file("settings.yaml", "rules: [{kind: dht-failed-lookups, severity: critical}]");
+
+    assertThat(CommandOutput.of("findings", spans).text()).doesNotContain("Failed lookups");
+    assertThat(CommandOutput.of("findings", FAMILIES, spans).text())
+        .contains(
+            "WARNING",
+            "Failed lookups: node-1",
+            "node-1 gave up on key-7.",
+            "Refresh the routing table.");
+    assertThat(
+            CommandOutput.of("findings", FAMILIES, "--diagnosis-settings", settings, spans).text())
+        .contains("CRITICAL");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dht.lookup, slow-replica", "dht.refresh_table, dht-slow-refresh"})
+  @Tag("slow")
+  void aSlowNodeIsOneIncidentWithOrWithoutARule(String span, String kind) throws IOException {
+    String spans =
+        IntStream.range(0, 6_000)
+            .mapToObj(i -> lookup(i, i > 5_000 && i % 3 == 2 ? 300 : 5, "found"))
+            .collect(Collectors.joining())
+            .replace("dht.lookup", span);
+
+    assertThat(CommandOutput.of("findings", "-v", FAMILIES, file("spans.json", spans)).text())
+        .contains(kind, ": node-3", "1 incident");
+  }
+
+  @Test
+  @Tag("slow")
+  void aMemberThatStopsSendingIsReported() throws IOException {
+    String spans =
+        IntStream.range(0, 6_000)
+            .filter(i -> i < 4_000 || i % 3 != 2)
+            .mapToObj(i -> lookup(i, 5, "found"))
+            .collect(Collectors.joining());
+
+    assertThat(CommandOutput.of("findings", "-v", FAMILIES, file("spans.json", spans)).text())
+        .contains("silent", ": node-3", "1 incident");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      found | 0 | No problems in 1 span of known families.
+      fuond | 1 | dht.lookup: dht.result is "fuond", but must be one of found, gave_up (1 span, trace
+      """)
+  void lintFailsOnlyOnAProblem(String outcome, int exitCode, String text) throws IOException {
+    CommandOutput output =
+        CommandOutput.of("lint", FAMILIES, file("spans.json", lookup(0, 5, outcome)));
+
+    assertThat(output.out()).contains(text);
+    assertThat(output.exitCode()).isEqualTo(exitCode);
+  }
+
+  @Test
+  void lintAcceptsUndeclaredNamesOnlyOnRequest() throws IOException {
+    String spans = file("spans.json", lookup(0, 5, "found").replace("dht.result", "dht.extra"));
+
+    assertThat(CommandOutput.of("lint", FAMILIES, spans).exitCode()).isEqualTo(1);
+    assertThat(CommandOutput.of("lint", FAMILIES, "--allow-undeclared", spans).exitCode()).isZero();
+  }
+
+  @Test
+  void lintFailsIfItHasNotCheckedTheSpans() throws IOException {
+    CommandOutput unknown = CommandOutput.of("lint", file("spans.json", lookup(0, 5, "found")));
+    CommandOutput damaged =
+        CommandOutput.of(
+            "lint", FAMILIES, file("cut.json", lookup(0, 5, "found") + "{\"resourceSpans\": [{"));
+
+    assertThat(unknown.err()).contains("add yours with --families");
+    assertThat(List.of(unknown.exitCode(), damaged.exitCode())).containsOnly(1);
+  }
+
+  @Test
+  void aMistakeInAFamilyEndsTheCommandWithItsPlace() throws IOException {
+    CommandOutput output =
+        CommandOutput.of(
+            "generate",
+            "--families",
+            file("dht.yaml", "groups:\n\t- id: a"),
+            "--package=a",
+            "--out=" + folder.resolve("out"));
+
+    assertThat(output.err()).contains("dht.yaml:2:1", "TAB");
+    assertThat(output.exitCode()).isEqualTo(1);
+    assertThat(folder.resolve("out")).doesNotExist();
+  }
+}

@@ -1,0 +1,77 @@
+package io.meshspan.backend.family;
+
+import io.meshspan.diagnosis.ClockOffsets;
+import io.meshspan.diagnosis.support.Times;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares recorded spans with the registry. A file has no arrival times, so clocks are compared
+ * through the calls between processes. Not thread-safe.
+ */
+public final class RecordingLint {
+  /**
+   * A time in seconds, milliseconds or microseconds falls into 1970 if it is read as nanoseconds.
+   */
+  private static final long END_OF_1970 = 365 * Times.DAY;
+
+  private final LintLog log;
+  private final long now;
+  private final Map<Resource, List<Span>> bySender = new LinkedHashMap<>();
+
+  public RecordingLint(Families families, boolean allowsUndeclared, Instant now) {
+    this.log = new LintLog(families, allowsUndeclared);
+    this.now = ChronoUnit.NANOS.between(Instant.EPOCH, now);
+  }
+
+  /** Checks a span, and keeps only its IDs and times. */
+  public void add(Span span) {
+    log.check(span, now);
+    List<Span> sent = bySender.computeIfAbsent(span.resource(), any -> new ArrayList<>());
+    sent.add(
+        Span.builder(span.traceId(), span.spanId(), "")
+            .parent(span.parent())
+            .kind(span.kind())
+            .times(span.startEpochNanos(), span.endEpochNanos())
+            .resource((sent.isEmpty() ? span : sent.get(0)).resource())
+            .build());
+  }
+
+  /** Call it once, after the last span. */
+  public LintReport finish() {
+    ClockOffsets offsets =
+        ClockOffsets.of(bySender.values().stream().flatMap(List::stream).toList());
+    bySender.forEach(
+        (sender, spans) -> {
+          Span newest = Collections.max(spans, Comparator.comparingLong(Span::startEpochNanos));
+          clockProblem(newest.startEpochNanos(), offsets.of(sender))
+              .ifPresent(message -> log.addClock(newest, spans.size(), message, now));
+        });
+    return log.report();
+  }
+
+  private Optional<String> clockProblem(long newest, long offset) {
+    if (newest < END_OF_1970) {
+      return Optional.of("spans are dated 1970; check the unit of their times");
+    }
+    if (offset != 0) {
+      return Optional.of(
+          "its clock is "
+              + Times.text(Math.abs(offset))
+              + (offset > 0 ? " ahead of" : " behind")
+              + " its peers'");
+    }
+    return newest - now > LiveLint.MAX_AHEAD
+        ? Optional.of("spans are dated " + Times.text(newest - now) + " in the future")
+        : Optional.empty();
+  }
+}
