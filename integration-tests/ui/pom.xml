@@ -22,6 +22,7 @@
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-backend</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId><type>test-jar</type><scope>test</scope></dependency>

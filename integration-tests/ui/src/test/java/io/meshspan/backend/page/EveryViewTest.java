@@ -125,7 +125,7 @@ class EveryViewTest {
                 """
     import('/page/views.js').then(({VIEWS}) => [
       ...VIEWS.map(view => view.path.replace(':id', '')),
-      ...Object.keys(m.PROTOCOLS).map(family => m.familyPath(family))])
+      ...Object.keys(m.protocols({families: []})).map(family => m.familyPath(family))])
     """);
 
     assertThat(paths)

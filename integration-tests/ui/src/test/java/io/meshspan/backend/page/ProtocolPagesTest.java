@@ -78,8 +78,8 @@ class ProtocolPagesTest {
         "dao | raise_fee 30 0 0 30 of 50 × no quorum | p-42 | riga: for",
         "spiffe | oslo × 1 expired | oslo | refused: expired",
         "fl | riga × outlier | Model | 0.31",
-        "ml | Accuracy | oslo | 0.87. 400 examples",
-        "ebpf | events lost | lima | 90 read, 12 lost"
+        "ml | Accuracy | oslo | 0.87",
+        "ebpf | Events lost | lima | : 12."
       })
   void aViewShowsWhatHappenedInItsOwnTerms(String family, String text, String lane, String mark) {
     person.switchesTo("/protocols/" + family);

@@ -10,6 +10,7 @@ import {epochNanos, millis} from '../model/sums.js';
 import {TIME_DEFAULTS, interval} from '../model/time-range.js';
 import {partFailure} from '../services/parts.js';
 import {backendPanels, backendProblems} from './backend-panels.js';
+import {lintBadge, lintPanel} from './lint-panel.js';
 import {ingestBadges, ingestFigures, refusalPanel, senderTable} from './sender-panels.js';
 
 /** @param {URL} url */
@@ -67,12 +68,13 @@ class HealthView extends LitElement {
       },
       always,
     );
+    this.lint = new Loader(this, signal => api.ask('/api/meshspan/lint', signal), always);
     this.diagnosis = new Loader(this, signal => api.findings(interval(TIME_DEFAULTS, Date.now()), signal), always);
   }
 
   connectedCallback() {
     super.connectedCallback();
-    for (const loader of [this.status, this.stored, this.diagnosis]) loader.run();
+    for (const loader of [this.status, this.stored, this.lint, this.diagnosis]) loader.run();
   }
 
   render() {
@@ -83,7 +85,7 @@ class HealthView extends LitElement {
     const isKnown = !this.status.error && (stored || all.some(each => each.state === 'Sending'));
     return html`<div class="body">
       <div class="top">
-        <h1>Ingest ${status && isKnown ? ingestBadges(all, now) : ''}</h1>
+        <h1>Ingest ${status && isKnown ? ingestBadges(all, now) : ''} ${lintBadge(this.lint.value)}</h1>
         <input
           type="search"
           name="filter"
@@ -103,6 +105,7 @@ class HealthView extends LitElement {
               <h2>Senders</h2>
               ${senderTable(all, this.filter, {ports: status.ports, stored, now})}
             </section>
+            ${partFailure('Span problems', [this.lint], this.status)} ${lintPanel(this.lint.value, this.filter)}
             ${refusalPanel(status)} ${partFailure('Rules', [this.diagnosis], this.status)}
             ${backendPanels(status, this.diagnosis.value)}`,
       )}

@@ -1,7 +1,7 @@
 // @ts-check
 // Which chart shows a finding: a panel of its family's view, or one that compares its nodes with their peers.
 import {curves} from '../charts/curves.js';
-import {GONE, PROTOCOLS, familyOf} from '../model/protocols.js';
+import {GONE, protocols, familyOf} from '../model/protocols.js';
 import {isOfRing} from '../model/rings.js';
 import {pathTo} from '../model/route.js';
 import {affectedNodes, servicesOf} from '../model/service-findings.js';
@@ -80,7 +80,9 @@ export async function picturesOf(finding, registry, isOfBrokers) {
     : family === 'consumer_group'
       ? []
       : [activity];
-  return Object.hasOwn(PROTOCOLS, family) ? [await panelOf(family, finding, registry), ...fallback] : fallback;
+  return Object.hasOwn(protocols(registry), family)
+    ? [await panelOf(family, finding, registry), ...fallback]
+    : fallback;
 }
 
 /**

@@ -12,18 +12,24 @@ export const SERVICE_COLOURS = 6;
 
 const KNOWN = new Set(FAMILIES);
 
-/** @param {string | undefined} family as the API gives it @returns {string} one that has a colour, or 'other' */
-export const shownFamily = family => (family && KNOWN.has(family) ? family : 'other');
+/** Sorts families without duplicates: the user's own come first, and 'other' last. @param {Iterable<string>} families */
+export function inOrder(families) {
+  const order = [...FAMILIES, 'other'];
+  return [...new Set(families)].sort().sort((a, b) => order.indexOf(a) - order.indexOf(b));
+}
 
-/** @param {string} key an attribute's key @returns {string} the family that defines it, or 'other' */
-export const familyOfAttribute = key => shownFamily(key.split('.', 1)[0]);
+/** @param {string} key an attribute's key @param {string} [own] the span's family @returns {string} its family, or 'other' */
+export function familyOfAttribute(key, own) {
+  const [family] = key.split('.', 1);
+  return KNOWN.has(family) || family === own ? family : 'other';
+}
 
 /**
- * The name in tokens.css of the colour of a span: that of its family, else that of its service.
+ * The name in tokens.css of the colour of a span: that of its built-in family, else that of its service.
  * @param {string} family @param {number} service the number of the service
  */
 export const colourOf = (family, service) =>
-  family === 'other' ? `service-${Math.max(0, service) % SERVICE_COLOURS}` : `family-${family}`;
+  !KNOWN.has(family) ? `service-${Math.max(0, service) % SERVICE_COLOURS}` : `family-${family}`;
 
 /**
  * Numbers names in alphabetical order, for their colour or shade.
@@ -48,5 +54,5 @@ export function familyShares(traces) {
       shares.set(family, share);
     }
   }
-  return [...FAMILIES, 'other'].filter(f => shares.has(f)).map(f => shares.get(f));
+  return inOrder(shares.keys()).map(f => shares.get(f));
 }

@@ -10,8 +10,8 @@ import {epochNanos} from './sums.js';
 
 /** @typedef {import('./incidents.js').Finding} Finding */
 
-/** Titles by family. @type {Readonly<Record<string, string>>} */
-export const PROTOCOLS = Object.freeze({
+/** Short titles of the built-in families. @type {Readonly<Record<string, string>>} */
+const PROTOCOLS = Object.freeze({
   raft: 'Raft',
   replication: 'Replication',
   consumer_group: 'Consumers',
@@ -27,8 +27,15 @@ export const PROTOCOLS = Object.freeze({
   ebpf: 'eBPF',
 });
 
-/** Of the family `replication`, only rings have a view under Protocols. @param {string} family */
-export const viewTitle = family => (family === 'replication' ? 'Rings' : PROTOCOLS[family]);
+/** The titles of all families with a view. @param {import('./registry.js').Registry} registry */
+export function protocols({families}) {
+  const titles = {...PROTOCOLS};
+  for (const [id, {own, charts, displayName = id}] of families) if (own || charts) titles[id] ??= displayName;
+  return titles;
+}
+
+/** Of `replication`, only rings have a view under Protocols. @param {string} family @param {import('./registry.js').Registry} registry */
+export const viewTitle = (family, registry) => (family === 'replication' ? 'Rings' : protocols(registry)[family]);
 
 /** The kinds of a node that sends no spans. */
 export const GONE = ['silent', 'kill', 'pause'];
@@ -88,7 +95,7 @@ export function pictureOf(finding, registry) {
   if (isOfRing(finding)) return pathTo('/protocols/replication', ringStateOf(finding, scope));
   const [node] = affectedNodes(finding);
   if (family === 'runtime' && node !== undefined) return nodePageOf(node, finding);
-  if (!Object.hasOwn(PROTOCOLS, family) || WITHOUT_VIEW.includes(kind))
+  if (!Object.hasOwn(protocols(registry), family) || WITHOUT_VIEW.includes(kind))
     return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/incidents';
   if (family !== 'consumer_group') return familyPath(family, scope);
   const {name, filter: topic} = selectionOf(finding);

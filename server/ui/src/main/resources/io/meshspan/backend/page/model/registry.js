@@ -6,8 +6,9 @@
  * @property {unknown} value @property {string} brief
  * @typedef {object} Described
  * @property {string} [brief] @property {string} [unit] @property {string} [replacedBy] the current name of an older attribute
- * @property {string[]} [spans] the spans that had the older attribute
- * @property {Member[]} [members]
+ * @property {string[]} [spans] those of a family, or those that had the older attribute
+ * @property {Member[]} [members] @property {string} [type] @property {boolean} [outcome] @property {Array<{name: string}>} [attributes]
+ * @property {string} [displayName] @property {boolean} [own] @property {import('./declared-charts.js').Chart[]} [charts] of a family
  * @typedef {Map<string, Described>} ByName
  * @typedef {{protocol?: string, displayName: string, term: string, indexRestartsEachTerm?: boolean}} Dialect a consensus protocol
  * @typedef {{id: string, demoFamilies: string[], setup?: Array<{title: string, run: string}>, raft?: Dialect}} System a system.yaml

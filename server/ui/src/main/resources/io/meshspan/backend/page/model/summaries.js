@@ -1,6 +1,6 @@
 // @ts-check
 // The traces that a search found, as the list shows them.
-import {FAMILIES, shownFamily} from './families.js';
+import {inOrder} from './families.js';
 import {meshesOf, namingAmong} from './meshes.js';
 
 /**
@@ -53,8 +53,7 @@ export function summaries(answer) {
 
 /** @param {any} trace */
 function familiesIn(trace) {
-  const present = new Set(Object.keys(trace.families).map(shownFamily));
-  return [...FAMILIES, 'other'].filter(family => present.has(family));
+  return inOrder(Object.keys(trace.families));
 }
 
 /** @typedef {(a: Summary, b: Summary) => number} Order */

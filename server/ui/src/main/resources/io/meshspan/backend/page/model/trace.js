@@ -2,7 +2,7 @@
 // A trace in columns: row i of every column is the same span, in the order in which spans are shown.
 import {valueText} from './attributes.js';
 import {calleeOf} from './callee.js';
-import {colourOf, placesOf, shownFamily} from './families.js';
+import {colourOf, placesOf} from './families.js';
 import {NO_REGISTRY, memberTitle} from './registry.js';
 import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
 
@@ -57,7 +57,7 @@ export function readTrace(answer, registry = NO_REGISTRY) {
   const to = from.map((at, row) => at + Number(spans[row].durationNano ?? 0));
   const failed = Uint8Array.from(spans, span => (isError(span) ? 1 : 0));
   const place = spans.map(span => span.node);
-  const family = spans.map(span => shownFamily(span.family));
+  const family = spans.map(span => span.family ?? 'other');
   const services = placesOf(spans.map(span => span.service));
   const rowOf = new Map(spans.map((span, row) => /** @type {[string, number]} */ ([span.spanId, row])).reverse());
   const rowsOf = (/** @type {string[]} */ ids = []) => ids.map(id => rowOf.get(id) ?? 0);

@@ -1,7 +1,7 @@
 // @ts-check
 // A row for each family: its rate, errors and 95th percentile, each with its trend.
 import {html} from 'lit';
-import {PROTOCOLS} from '../model/protocols.js';
+import {protocols} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {figure, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
@@ -12,8 +12,12 @@ const WITHOUT_VIEW = {
   other: {title: 'Other spans', path: '/traces?spans=all'},
 };
 
-/** @param {any} rates of /api/meshspan/rates @param {import('../api.js').Interval} time */
-export function familyRows(rates, time) {
+/**
+ * @param {any} rates of /api/meshspan/rates @param {import('../api.js').Interval} time
+ * @param {import('../model/registry.js').Registry} registry
+ */
+export function familyRows(rates, time, registry) {
+  const titles = protocols(registry);
   const [start, step] = [millis(rates.startUnixNano), millis(rates.stepNano)];
   /** @type {Map<string, any[]>} */
   const cellsOf = new Map(rates.groups.map((/** @type {any} */ group) => [group.name, group.cells]));
@@ -39,7 +43,7 @@ export function familyRows(rates, time) {
         </tr>
       </thead>
       <tbody>
-        ${[...Object.keys(PROTOCOLS), 'runtime', 'other']
+        ${[...Object.keys(titles), 'runtime', 'other']
           .filter(family => cellsOf.has(family))
           .map(family => {
             const cells = cellsOf.get(family) ?? [];
@@ -49,7 +53,7 @@ export function familyRows(rates, time) {
             return html`<tr>
               <td>
                 <a href=${WITHOUT_VIEW[family]?.path ?? `/protocols/${family}`}
-                  >${PROTOCOLS[family] ?? WITHOUT_VIEW[family].title}</a
+                  >${titles[family] ?? WITHOUT_VIEW[family].title}</a
                 >
               </td>
               ${trend(

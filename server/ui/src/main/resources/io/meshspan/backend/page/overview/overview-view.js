@@ -47,7 +47,10 @@ class OverviewView extends LitElement {
         const {range, from, to} = this.state;
         return loadTopology({range, from, to}, time, signal);
       }),
-      rates: part(async (time, signal) => ({time, answer: await api.within('rates', {}, time, signal)})),
+      rates: part(async (time, signal) => {
+        const [answer, registry] = await Promise.all([api.within('rates', {}, time, signal), api.registry()]);
+        return {time, answer, registry};
+      }),
       traces: part((time, signal) => api.search({grouped: 'true', limit: '20'}, time, signal)),
     };
   }
@@ -138,12 +141,12 @@ class OverviewView extends LitElement {
   families() {
     const [rates, status] = [this.parts.rates.value, this.parts.status.value];
     if (!rates || !status) return null;
-    const {answer, time} = rates;
+    const {answer, time, registry} = rates;
     const start = BigInt(answer.readFromUnixNano ?? time.start);
     return html`<h2>
         Protocols ${answer.readFromUnixNano ? html`<span class="muted small">since ${clock(start)}</span>` : ''}
       </h2>
-      ${familyRows(answer, stored({...time, start}, status))}`;
+      ${familyRows(answer, stored({...time, start}, status), registry)}`;
   }
 }
 

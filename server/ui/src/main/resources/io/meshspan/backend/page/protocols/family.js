@@ -1,5 +1,6 @@
 // @ts-check
 // What the module of a family exports. Most have only `sources` and `panels`.
+import * as api from '../api.js';
 import {loaderOf} from './sources.js';
 
 /**
@@ -18,8 +19,13 @@ import {loaderOf} from './sources.js';
 
 /** @param {string} family @returns {Promise<Family>} */
 export async function moduleOf(family) {
-  const module = await (family === 'consumer_group'
-    ? import('../consumers/lag-panels.js')
-    : import(`./${family.replace('_', '-')}.js`));
+  const registry = await api.registry();
+  const described = registry.families.get(family);
+  const module =
+    described?.own || described?.charts
+      ? (await import('./declared.js')).declaredView(described, registry)
+      : await (family === 'consumer_group'
+          ? import('../consumers/lag-panels.js')
+          : import(`./${family.replace('_', '-')}.js`));
   return {load: ({filter}, scope, signal) => loaderOf(module.sources, filter)(scope, signal), ...module};
 }

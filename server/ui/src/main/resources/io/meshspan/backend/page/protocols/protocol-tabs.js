@@ -3,19 +3,17 @@ import {LitElement, html, css, nothing} from 'lit';
 import * as api from '../api.js';
 import {base, go} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
-import {PROTOCOLS, viewTitle} from '../model/protocols.js';
+import {protocols, viewTitle} from '../model/protocols.js';
+import {NO_REGISTRY} from '../model/registry.js';
 import {pathTo} from '../model/route.js';
 import {isLive, scope, timeProblems} from '../model/time-range.js';
 
 /** New families are rare, and counting those of a mesh scans the time range. */
 const REFRESH_MILLIS = 20_000;
 
-/** Consumer groups have a page of their own. */
-const TABS = Object.keys(PROTOCOLS).filter(family => family !== 'consumer_group');
-
 /** The families that have spans, and the others on request. Without a family, it opens the first. */
 class ProtocolTabs extends LitElement {
-  static properties = {family: {}, state: {}, showsAll: {state: true}};
+  static properties = {family: {}, registry: {}, state: {}, showsAll: {state: true}};
   static styles = [
     base,
     css`
@@ -44,6 +42,7 @@ class ProtocolTabs extends LitElement {
   constructor() {
     super();
     this.family = '';
+    this.registry = NO_REGISTRY;
     /** @type {any} */
     this.state = {};
     this.showsAll = false;
@@ -56,15 +55,20 @@ class ProtocolTabs extends LitElement {
     );
   }
 
+  /** Consumer groups have a page of their own. */
+  get families() {
+    return Object.keys(protocols(this.registry)).filter(family => family !== 'consumer_group');
+  }
+
   /** @param {AbortSignal} signal */
   async load(signal) {
     this.loadedAt = Date.now();
-    if (Object.keys(timeProblems(this.state)).length > 0) return {present: [], absent: TABS};
+    if (Object.keys(timeProblems(this.state)).length > 0) return {present: [], absent: this.families};
     const time = scope(this.state, Date.now());
     /** @type {{groups: Array<{name: string}>}} */
     const {groups} = await api.within('rates', {}, time, signal);
-    const present = TABS.filter(family => groups.some(({name}) => name === family));
-    const absent = TABS.filter(family => !present.includes(family));
+    const present = this.families.filter(family => groups.some(({name}) => name === family));
+    const absent = this.families.filter(family => !present.includes(family));
     if (absent.includes('replication')) return {present, absent};
     // Brokers send spans of the same family, and have a page of their own.
     const {series} = await api.within('sums', {name: 'replication.ring_status', spans: 1}, time, signal);
@@ -85,7 +89,7 @@ class ProtocolTabs extends LitElement {
   }
 
   render() {
-    const {present = [], absent: others = TABS} = this.present.value ?? {};
+    const {present = [], absent: others = this.families} = this.present.value ?? {};
     const isOpen = this.showsAll || this.present.error || this.present.value?.present.length === 0;
     return html`<nav aria-label="Protocols">
       ${present.map(family => this.tab(family))}
@@ -105,7 +109,9 @@ class ProtocolTabs extends LitElement {
   /** @param {string} family */
   tab(family) {
     const path = pathTo(`/protocols/${family}`, {filter: this.state.filter, mesh: this.state.mesh});
-    return html`<a href=${path} aria-current=${family === this.family ? 'page' : nothing}>${viewTitle(family)}</a> `;
+    return html`<a href=${path} aria-current=${family === this.family ? 'page' : nothing}
+      >${viewTitle(family, this.registry)}</a
+    > `;
   }
 }
 customElements.define('protocol-tabs', ProtocolTabs);

@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
-import {PROTOCOLS, concerns, viewTitle} from '../model/protocols.js';
+import {concerns, protocols, viewTitle} from '../model/protocols.js';
 import {lastSegment, pathTo, readState} from '../model/route.js';
 import {counted, epochNanos, millis} from '../model/sums.js';
 import {detail} from '../parts/base.js';
@@ -23,13 +23,20 @@ import {loadedFrom} from './sources.js';
 /** Those of all families, since a family's module is loaded with its data. */
 const PARAMETERS = {filter: '', node: '', route: '', rows: ''};
 
+/** It says which families there are. */
+const registry = await api.registry();
+
 /** A page keeps its data while only its parameters change. @type {Map<string, Page>} */
-const pages = new Map(Object.keys(PROTOCOLS).map(family => [family, pageOf(family)]));
+const pages = new Map(Object.keys(protocols(registry)).map(family => [family, pageOf(family)]));
 
 /** @param {URL} url */
 export function view(url) {
   const family = lastSegment(url);
-  const tabs = html`<protocol-tabs .family=${family} .state=${readState(url, {filter: ''})}></protocol-tabs>`;
+  const tabs = html`<protocol-tabs
+    .family=${family}
+    .registry=${registry}
+    .state=${readState(url, {filter: ''})}
+  ></protocol-tabs>`;
   const page = pages.get(family);
   if (page) return panelPage(page, url, tabs);
   return html`<div class="body">
@@ -37,7 +44,7 @@ export function view(url) {
     ${family
       ? html`<page-state
           heading="No such protocol"
-          .text=${`There is no view of "${family}". Choose one above.`}
+          .text=${`There is no view of "${family}". Choose one above, or start the backend with --families.`}
         ></page-state>`
       : ''}
   </div>`;
@@ -51,7 +58,7 @@ function pageOf(family) {
   return {
     path: `/protocols/${family}`,
     parameters: PARAMETERS,
-    title: () => viewTitle(family),
+    title: () => viewTitle(family, registry),
     parts: [
       {
         async load(state, scope, signal) {
@@ -82,7 +89,7 @@ function pageOf(family) {
     },
     footer: context =>
       context.data.rates?.items.length
-        ? html`${context.isCut && !context.selection.filter ? spanRate(PROTOCOLS[family], context) : ''}
+        ? html`${context.isCut && !context.selection.filter ? spanRate(viewTitle(family, registry), context) : ''}
             <p class="muted small">
               ${isRing ? 'A mark shows the ring at its time.' : 'A mark opens its trace.'} Drag over a chart to select a
               time. <a href=${pathTo('/traces', {q: `{ name =~ "${family}[.].*" }`})}>Search these traces</a>

@@ -6,7 +6,7 @@ import {traceLogsLink} from '../parts/logs-link.js';
 import '../parts/copy-button.js';
 import {isActivity} from '../model/activities.js';
 import {entriesOf, isNested, textOf, valueText} from '../model/attributes.js';
-import {FAMILIES, familyOfAttribute} from '../model/families.js';
+import {familyOfAttribute, inOrder} from '../model/families.js';
 import {nodePath} from '../model/meshes.js';
 import {NO_REGISTRY, describe, memberBrief, unitText} from '../model/registry.js';
 import {tracePath} from '../model/route.js';
@@ -106,8 +106,9 @@ class SpanDetail extends LitElement {
   attributeGroups() {
     /** @type {Attribute[]} */
     const attributes = this.span.attributes;
-    const groups = [...FAMILIES, 'other'].map(family => ({family, list: attributes.filter(({key}) => familyOfAttribute(key) === family)}));
-    return groups.filter(group => group.list.length > 0).map(({family, list}) => html`<section class="family-${family}">
+    const familyOf = (/** @type {Attribute} */ {key}) => familyOfAttribute(key, this.span.family);
+    const groups = inOrder(attributes.map(familyOf)).map(family => ({family, list: attributes.filter(each => familyOf(each) === family)}));
+    return groups.map(({family, list}) => html`<section class="family-${family}">
       <h3><span class="mark"></span>${family === 'other' ? 'Other attributes' : family}</h3>${list.map(attribute => this.attribute(attribute))}</section>`);
   }
 

@@ -1,0 +1,113 @@
+package io.meshspan.backend.page;
+
+import io.meshspan.backend.BackendConfig;
+import io.meshspan.backend.family.Families;
+import io.meshspan.codegen.json.RegistryJson;
+import io.meshspan.codegen.registry.FamilyFolder;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A user's family, whose spans come without a status, as from a sender in another language. */
+@ExtendWith(OpenPage.class)
+@Tag("browser")
+class OwnFamilyPageTest {
+  private static final Path FAMILY =
+      Path.of("../../conventions/codegen/src/test/resources/format-1/dht.yaml");
+  private static final String TRACE = "00000000000000000000000000000d47";
+
+  private final Chromium chromium;
+  private PageUnderTest page;
+  private Person person;
+  @TempDir Path folder;
+
+  OwnFamilyPageTest(Chromium chromium) {
+    this.chromium = chromium;
+  }
+
+  private void start(String yaml) throws IOException {
+    Families families =
+        Families.of(
+            RegistryJson.withoutOpenTelemetry(
+                FamilyFolder.load(Files.writeString(folder.resolve("dht.yaml"), yaml))));
+    page =
+        PageUnderTest.on(
+            BackendConfig.onFreePorts()
+                .withFamilies(families, DiagnosisSettings.defaultsFor(families.kinds())));
+    TraceScript trace = new TraceScript(TRACE, System.currentTimeMillis() - 1_000);
+    lookup(trace, -1, "oslo", 2, "found");
+    lookup(trace, 0, "oslo", 6, "found");
+    lookup(trace, 0, "riga", 12, "gave_up");
+    trace
+        .span(0, "lima", "dht.lookup", "CLIENT", 0, 900)
+        .with("dht.hops", "many")
+        .with("dht.extra", 1);
+    page.sends(trace);
+    person = new Person(page::url, chromium);
+    person.resetsBrowser();
+  }
+
+  private static void lookup(TraceScript trace, int parent, String node, int hops, String outcome) {
+    trace
+        .span(parent, node, "dht.lookup", "CLIENT", 0, 900)
+        .with("dht.key", "key-7")
+        .with("dht.hops", hops)
+        .with("dht.wait", 1)
+        .with("dht.result", outcome);
+  }
+
+  @AfterEach
+  void stop() {
+    try {
+      person.hasNoComplaintFromTheBrowser();
+      person.opens("/health/live"); // a live view would keep asking
+    } finally {
+      page.close();
+    }
+  }
+
+  @Test
+  void theOverviewLeadsToItsViewAndItsIncidentHasItsChart() throws IOException {
+    start(Files.readString(FAMILY));
+    person.watches("/");
+    person.clicks("a[href^='/protocols/dht']");
+
+    person.sees("2 found, 1 gave up");
+    person.seesMark("riga", "gave up. 1 span, 1 error");
+    person.seesMark("oslo", ": 6. 2 spans");
+    person.seesMark("Wait per hop", ": 150");
+    person.seesMark("key-7", ": 2. 2 spans");
+
+    person.watches("/incidents");
+    person.clicks(".incident-rows a");
+    person.sees("gave up on key-7.");
+    person.sees("Most hops");
+  }
+
+  @Test
+  void withoutAViewItsDurationsAndNumbersAreCharted() throws IOException {
+    start(Files.readString(FAMILY).replaceAll("(?s)\nview:.*", ""));
+    person.opens("/protocols/dht");
+
+    person.sees("dht.lookup: mean duration");
+    person.seesMark("oslo", ": 4. 2 spans");
+  }
+
+  @Test
+  void itsSpansAreDescribedAndChecked() throws IOException {
+    start(Files.readString(FAMILY));
+    person.opens("/health");
+    person.sees("2 span problems");
+    person.sees("Undeclared names 1");
+    person.sees("dht.hops is \"many\", but must be of type int");
+
+    person.clicks("a[href^='/trace/" + TRACE + "']");
+    person.sees("Nodes asked.");
+  }
+}
