@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.MethodName.class)
 final class OwnProtocolsTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Pattern SHOWN = Pattern.compile("```text\n.*: (\\S+) \\(.*\n +(.*)\n");
+  private static final Pattern SHOWN =
+      Pattern.compile("\nCause +(?<sentence>.*)\n(?:.+\n)*?Finding .*: (?<kind>\\S+) \\(");
 
   private static final List<Process> processes = new ArrayList<>();
   private static Backend backend;
@@ -102,7 +103,7 @@ final class OwnProtocolsTest {
     Matcher shown =
         SHOWN.matcher(Files.readString(Path.of("..", "..", "docs", "applications", page)));
     assertThat(shown.find()).as("a finding in %s", page).isTrue();
-    String expected = shown.group(1) + ": " + withoutNumbers(shown.group(2));
+    String expected = shown.group("kind") + ": " + withoutNumbers(shown.group("sentence"));
     await().atMost(LIMIT).untilAsserted(() -> assertThat(findingsAbout(node)).contains(expected));
   }
 
