@@ -7,6 +7,7 @@ import io.meshspan.codegen.registry.AttributeType.Member;
 import io.meshspan.codegen.registry.AttributeUse;
 import io.meshspan.codegen.registry.FamilyDefinition;
 import io.meshspan.codegen.registry.Registry;
+import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,13 @@ final class FamilyDescriptor {
     descriptor.put("spans", family.spans().stream().map(SpanDefinition::name));
     descriptor.put(
         "sensitive",
-        family.attributes().stream()
-            .filter(AttributeDefinition::isSensitive)
-            .map(AttributeDefinition::name));
+        Stream.concat(
+            family.attributes().stream()
+                .filter(AttributeDefinition::isSensitive)
+                .map(AttributeDefinition::name),
+            registry.renamedOf(family.id()).stream()
+                .filter(old -> old.now().isSensitive())
+                .map(RenamedAttribute::name)));
     descriptor.put(
         "strict",
         family.attributes().stream()

@@ -86,6 +86,12 @@ final class AttributeReader {
     if (outcome && !(type instanceof Enumeration)) {
       map.problem("outcome", "an outcome must be an enumeration", "give its type members");
     }
+    if (outcome && map.flag("sensitive")) {
+      map.problem(
+          "sensitive",
+          "an outcome is a metric label, which is not redacted",
+          "remove sensitive or outcome");
+    }
     return outcome;
   }
 

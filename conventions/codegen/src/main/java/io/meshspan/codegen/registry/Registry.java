@@ -63,11 +63,11 @@ public record Registry(
     try {
       URI uri = URI.create(schema.toString().replace(" ", "%20"));
       if (!"jar".equals(uri.getScheme())) {
-        return sourcesIn(Path.of(uri).getParent(), REPOSITORY_FOLDER);
+        return sourcesIn(Path.of(uri).getParent());
       }
       String jar = uri.getRawSchemeSpecificPart().replaceFirst("!/.*", "");
       try (FileSystem files = FileSystems.newFileSystem(Path.of(URI.create(jar)), Map.of())) {
-        return sourcesIn(files.getPath("/" + FOLDER), REPOSITORY_FOLDER);
+        return sourcesIn(files.getPath("/" + FOLDER));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the registry at " + schema, e);
@@ -75,24 +75,16 @@ public record Registry(
   }
 
   /**
-   * Loads the {@code .yaml} files of a folder, and the {@code system.yaml} files that the build has
+   * Reads the {@code .yaml} files of a folder, and the {@code system.yaml} files that the build has
    * copied to its subfolder {@code systems}.
-   *
-   * @param shownAs name of the folder in messages and generated files, with a trailing slash
-   * @throws InvalidRegistryException if the registry is invalid
-   * @throws IOException if the folder cannot be read
    */
-  public static Registry load(Path folder, String shownAs) throws IOException {
-    return read(sourcesIn(folder, shownAs));
-  }
-
-  private static List<RegistrySource> sourcesIn(Path folder, String shownAs) throws IOException {
+  private static List<RegistrySource> sourcesIn(Path folder) throws IOException {
     List<RegistrySource> sources = new ArrayList<>();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.sorted().toList()) {
         String name = folder.relativize(file).toString().replace('\\', '/');
         if (name.endsWith(".yaml")) {
-          String path = name.startsWith("systems/") ? name : shownAs + name;
+          String path = name.startsWith("systems/") ? name : REPOSITORY_FOLDER + name;
           sources.add(new RegistrySource(path, Files.readString(file)));
         }
       }

@@ -172,6 +172,7 @@ final class YamlMap {
     if (node instanceof ScalarNode scalar
         && (scalar.getTag().equals(Tag.INT) || scalar.getTag().equals(Tag.FLOAT))) {
       try {
+        // Unlike parseDouble, BigDecimal rejects an overflow such as 1e999.
         return BigDecimal.valueOf(Double.parseDouble(scalar.getValue())).doubleValue();
       } catch (NumberFormatException e) {
         problems.add(at(key), what + ": \"" + key + "\" must be finite", "write a finite number");

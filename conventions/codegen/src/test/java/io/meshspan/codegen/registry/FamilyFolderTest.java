@@ -60,6 +60,15 @@ final class FamilyFolderTest {
   }
 
   @Test
+  void theFormerNameOfASensitiveAttributeIsRedactedToo() throws IOException {
+    Files.writeString(
+        folder.resolve("dht.yaml"), yaml.replace("renamed_to: dht.hops", "renamed_to: dht.owner"));
+
+    assertThat(generate(folder))
+        .anyMatch(file -> file.text().contains("sensitive=dht.owner dht.rounds"));
+  }
+
+  @Test
   void anotherEncodingIsNamedWithItsLine() throws IOException {
     Files.writeString(folder.resolve("dht.yaml"), yaml, StandardCharsets.ISO_8859_1);
 
@@ -109,6 +118,7 @@ final class FamilyFolderTest {
       value: dht.hops              | value: dht.key               | value cannot be "dht.key"; use one of duration, count, errors, dht.hops, dht.wait
       attribute: dht.hops, above   | attribute: [dht.hops], above | write one value, not a list
       span_kind: client,           | span_kind: [client],         | write one value, not a list
+      java_enum: LookupOutcome     | sensitive: true              | an outcome is a metric label
       statistic: max               | statistic: p99               | statistic cannot be "p99"
       is: found}                   | is: fuond}                   | use one of found, gave_up
       findings: [dht-failed        | findings: [dht-faild         | findings cannot be

@@ -12,7 +12,6 @@ import java.util.function.Function;
 /** Reflective access to the generated families, by the names in the catalogue. */
 final class TypedApi {
   private final Object spans;
-
   private final Method ownFactory; // null for the built-in families
 
   TypedApi(Object spans) {

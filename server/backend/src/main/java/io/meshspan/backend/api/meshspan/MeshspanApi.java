@@ -30,7 +30,6 @@ import java.util.function.Supplier;
 
 /** The API of the page, below {@code /api/meshspan}. */
 public final class MeshspanApi {
-
   private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
   private static final int DEFAULT_NAMES = 20;
   private static final int MAX_NAMES = 1_000;
