@@ -65,7 +65,7 @@ class ClusterNodesPageTest {
     person.opens("/node?name=kafka-4&" + cluster.until(60));
     person.sees("kafka-4 Up Broker All brokers");
     person.sees("Partitions led 4");
-    assertThat(person.count(".incident-rows")).isZero();
+    seesOnlyIncident(LargeCluster.HINT);
 
     person.switchesTo("/node?name=kafka-8&" + cluster.until(60));
     person.sees("kafka-8 Down Last role: Broker, fenced All brokers");

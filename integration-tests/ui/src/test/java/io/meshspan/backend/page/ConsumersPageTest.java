@@ -176,7 +176,7 @@ class ConsumersPageTest {
                 "protocols",
                 "m.pictureOf("
                     + finding
-                    + ", {findings: new Map([['stuck-consumer', {family: 'consumer_group'}]])})"))
+                    + ", {families: [], findings: new Map([['stuck-consumer', {family: 'consumer_group'}]])})"))
         .asString()
         .startsWith("/group?name=billing&");
   }

@@ -26,6 +26,7 @@ final class LargeCluster implements AutoCloseable {
   static final int PAUSE = 1;
   static final int STUCK = 3;
   static final int OVERSIZED = 4;
+  static final int HINT = 8;
   static final String CLIENT = "<b>uploader</b>";
 
   private static final int FAULT = 30;
