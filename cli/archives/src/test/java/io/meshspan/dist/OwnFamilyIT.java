@@ -63,7 +63,7 @@ final class OwnFamilyIT extends UsersBuild {
   @Test
   void theGuideLeadsToAFindingWithMaven() throws Exception {
     startTheGuide();
-    writePom(code("xml", "meshspan-maven-plugin"));
+    writePom(code("xml", "<packageName>"));
 
     run(maven("compile", "exec:java"));
 
