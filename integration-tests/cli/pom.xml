@@ -23,6 +23,10 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-agent-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-fixture</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId><version>${kafka-demo.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Tests start their jars as processes: built before, never on the class path. -->
     <dependency>
       <groupId>io.meshspan</groupId><artifactId>meshspan-mesh</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

@@ -307,6 +307,12 @@ groups:
           - ["Disks are not watched: the right Describe on the cluster is missing."]
         java: gaps
         stability: development
+      - id: mesh.watcher.incomplete
+        type: boolean
+        brief: Whether the gaps can hide an outage or lag, so that the cluster's health is unknown.
+        examples: [true]
+        java: incomplete
+        stability: development
       - id: mesh.watcher.unreachable
         type: "string[]"
         strict: keep
@@ -634,6 +640,8 @@ groups:
       - ref: mesh.watcher.error
         requirement_level: opt_in
       - ref: mesh.watcher.gaps
+        requirement_level: opt_in
+      - ref: mesh.watcher.incomplete
         requirement_level: opt_in
       - ref: mesh.watcher.unreachable
         requirement_level: opt_in

@@ -89,7 +89,12 @@ public final class FindingText {
     }
     String total = incidents.isEmpty() ? none(selection) : total(incidents.size(), open);
     boolean hasMore = detail == Detail.SUMMARY && !incidents.isEmpty();
-    lines.add(total + " " + watched() + (hasMore ? " For details, add --verbose." : ""));
+    lines.add(
+        (hasGaps(summary) ? "INCOMPLETE: see \"Not watched\". " : "")
+            + total
+            + " "
+            + watched()
+            + (hasMore ? " For details, add --verbose." : ""));
     lines.addAll(notWatched());
     if (selection.equals(IncidentSelection.ALL)
         && (incidents.isEmpty() || (detail == Detail.ALL && isLearning()))) {
@@ -159,6 +164,14 @@ public final class FindingText {
     return (page.isPresent() ? "Watching " : "Watched ")
         + count(summary.path("nodes").asLong(), "node")
         + ".";
+  }
+
+  /** Whether a watcher cannot read some facts, so that findings may be missing. */
+  public static boolean hasGaps(JsonNode summary) {
+    return summary
+        .path("notWatched")
+        .findValuesAsText("reason")
+        .contains(BlindSpot.Reason.WATCHER_GAPS.label());
   }
 
   private boolean isLearning() {

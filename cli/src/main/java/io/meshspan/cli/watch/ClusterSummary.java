@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.findings.DiagnosisClient;
+import io.meshspan.cli.findings.FindingText;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.consumers.ConsumerCluster;
 import java.util.List;
@@ -35,13 +36,18 @@ record ClusterSummary(JsonNode json) {
             .filter(each -> !each.hasNonNull("until") && !each.has("silencedBy"))
             .map(each -> each.path("confidence").asText())
             .toList();
-    return open.isEmpty() ? 0 : open.stream().allMatch("possible"::equals) ? 4 : 3;
+    if (!open.stream().allMatch("possible"::equals)) {
+      return 3;
+    } else if (FindingText.hasGaps(json)) {
+      return 5;
+    }
+    return open.isEmpty() ? 0 : 4;
   }
 
   String text() {
     return section("broker", each -> each.path("state").asText())
         + section("topic", each -> count(each.path("partitionCount").asLong(), "partition"))
-        + section("group", each -> count(each.path("memberCount").asLong(), "member") + lag(each));
+        + section("group", each -> members(each) + lag(each));
   }
 
   private String section(String noun, Function<JsonNode, String> details) {
@@ -54,6 +60,12 @@ record ClusterSummary(JsonNode json) {
     }
     String rest = total > MAX_LINES ? "  and %d more%n".formatted(total - MAX_LINES) : "";
     return text + rest + System.lineSeparator();
+  }
+
+  private static String members(JsonNode group) {
+    return group.has("memberCount")
+        ? count(group.get("memberCount").asLong(), "member")
+        : "members unknown";
   }
 
   private static String lag(JsonNode group) {

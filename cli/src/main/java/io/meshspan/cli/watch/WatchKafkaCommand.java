@@ -72,7 +72,7 @@ final class WatchKafkaCommand implements Callable<Integer> {
   @Option(
       names = "--once",
       description =
-          "Prints what is wrong now, and ends. Exit codes: 0 nothing found, 1 cluster not read, 2 invalid command line, 3 alerts, 4 only hints.")
+          "Prints what is wrong now, and ends. Exit codes: 0 nothing found, 1 cluster not read, 2 invalid command line, 3 alerts, 4 only hints, 5 no alerts but some facts not read.")
   private boolean isOnce;
 
   @Option(names = "--json", description = "Like --once, but prints one JSON document.")
@@ -91,6 +91,7 @@ final class WatchKafkaCommand implements Callable<Integer> {
       description = "The certificate or CA of the backend at --endpoint, in PEM.")
   Path caCertificate;
 
+  @Mixin private WatcherOptions watcherOptions;
   @Mixin private BackendOptions backendOptions;
 
   /** What was started last is stopped first, so that the watcher's last span is delivered. */
@@ -156,7 +157,10 @@ final class WatchKafkaCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     var watcher =
-        new KafkaWatcher(connection, text -> err.println("meshspan: " + Printable.line(text)));
+        new KafkaWatcher(
+            connection,
+            watcherOptions.config(),
+            text -> err.println("meshspan: " + Printable.line(text)));
     MeshspanSdk sdk = destination.startSdk(watcher.resourceAttributes());
     stops.push(sdk::close);
     AtomicLong firstExport = new AtomicLong();

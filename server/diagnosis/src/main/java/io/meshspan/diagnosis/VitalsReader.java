@@ -35,7 +35,10 @@ record VitalsReader(
         Stream.of(
                 servers
                     .brokers(now)
-                    .map(it -> it.plus(List.of(), List.of(consumers.maxLag(it.mesh(), now)))),
+                    .map(it -> it.plus(List.of(), List.of(consumers.maxLag(it.mesh(), now))))
+                    .map(
+                        it ->
+                            it.plus(List.of(), watchers.gapsOf(it.mesh(), now).stream().toList())),
                 rings.readings(now),
                 servers.quorums(now),
                 elections.readings())

@@ -122,4 +122,12 @@ final class GroupsFromOutsideTest {
 
     assertThat(group.findings()).isEmpty();
   }
+
+  @Test
+  void aGroupWhoseMembersCannotBeDescribedIsStuckAndNotEmpty() {
+    group.areMembersKnown = false;
+    group.healthy(60).run(300, any -> {});
+
+    assertThat(group.findings()).containsExactly("stuck-consumer billing, likely");
+  }
 }

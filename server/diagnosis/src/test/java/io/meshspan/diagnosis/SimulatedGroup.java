@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class SimulatedGroup {
   final Scene scene = new Scene();
+  boolean areMembersKnown = true;
   final long[] start = new long[4];
   final long[] end = new long[4];
   final long[] committed = new long[4];
@@ -138,7 +139,9 @@ final class SimulatedGroup {
           .with("consumer_group.offsets.ages", List.of(age, age, age, age))
           .with("consumer_group.offsets.min_ages", List.of(minAge, minAge, minAge, minAge))
           .with("consumer_group.owners", List.of(0, 1, 0, 1))
-          .with("consumer_group.members.names", hasMembers ? List.of("a", "b") : List.of())
+          .with(
+              "consumer_group.members.names",
+              hasMembers && areMembersKnown ? List.of("a", "b") : List.of())
           .with("consumer_group.members.hosts", List.of("10.2.0.14", "10.2.0.15"))
           .add();
     }

@@ -353,4 +353,22 @@ final class VerdictTest {
         .containsExactly(
             "down (eu-web: 100 % of requests fail)", "ok ()", "no data (No recent spans)");
   }
+
+  @Test
+  void aClusterIsNotOkWhileItsWatcherCannotSeeLag() {
+    SimulatedWatcher watcher = new SimulatedWatcher(new Scene(), "w1", 5);
+    watcher.healthy(0, 60);
+    List<String> gaps = List.of("Something is not watched.");
+    watcher.status("connected", 31).with("mesh.watcher.gaps", gaps).add();
+    watcher
+        .status("connected", 41)
+        .with("mesh.watcher.gaps", gaps)
+        .with("mesh.watcher.incomplete", true)
+        .add();
+    LiveBackend backend = new LiveBackend(watcher.scene().spans());
+
+    assertThat(row(backend, 34)).startsWith("brokers ok").endsWith("Not watched 1 fact");
+    assertThat(row(backend, 44)).startsWith("brokers no data (Only partly watched)");
+    assertThat(row(backend, 54)).startsWith("brokers ok").doesNotContain("Not watched");
+  }
 }

@@ -88,6 +88,13 @@ final class WatchersTest {
   }
 
   @Test
+  void aWatcherCanAllowAStoppedBrokerNearlyHalfAnHour() {
+    watcher.healthy(0, 30);
+    watcher.misses(30, 1800, "k6", "stopped");
+    assertThat(scene.findings()).isEmpty();
+  }
+
+  @Test
   void aBrokerThatRestartsAndCatchesUpIsNoFinding() {
     watcher.healthy(0, 30);
     watcher.misses(30, 200, "k6", "stopped");

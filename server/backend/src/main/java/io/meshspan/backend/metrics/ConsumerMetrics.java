@@ -66,7 +66,7 @@ final class ConsumerMetrics implements MultiCollector {
             "meshspan_consumer_group_members",
             "Members of a group.",
             kept,
-            group -> true,
+            group -> group.memberCount() >= 0,
             group -> (double) group.memberCount()),
         gauge(
             "meshspan_consumer_group_idle_seconds",

@@ -144,6 +144,10 @@ public final class Verdict {
                     .findFirst()
                     .or(() -> problem(vitals, Figure.Level.ABNORMAL))
                     .map(reason -> new Item(vitals, State.DEGRADED, reason, alerts)))
+        .or(
+            () ->
+                problem(vitals, Figure.Level.INCOMPLETE)
+                    .map(reason -> new Item(vitals, State.NO_DATA, reason, alerts)))
         .orElseGet(
             () ->
                 // After an interruption the rules wait for late spans, and would miss a fault.

@@ -19,6 +19,7 @@ public record Figure(Name name, OptionalDouble value, String text, Level level, 
     OFFLINE("Offline"),
     UNDER_REPLICATED("Under-replicated"),
     MAX_LAG("Max lag"),
+    GAPS("Not watched"),
     VOTERS_UP("Voters"),
     LEADER("Leader"),
     GROUPS_WITH_LEADER("Groups with leader"),
@@ -38,6 +39,8 @@ public record Figure(Name name, OptionalDouble value, String text, Level level, 
   /** What a value means for its cluster or service, in ascending order. */
   public enum Level {
     NORMAL,
+    /** A fault may go unseen. */
+    INCOMPLETE,
     ABNORMAL,
     /** It does not serve. */
     OUTAGE

@@ -11,6 +11,7 @@ import java.util.Optional;
  * A group at the time of one report.
  *
  * @param state a value of {@code consumer_group.state}
+ * @param memberCount -1 if it has an unknown number of members
  * @param idleNanos the time since the last commit; -1 if unknown
  * @param partitions without those of topics that the group has stopped subscribing to
  */
@@ -20,7 +21,7 @@ public record GroupLag(
     String coordinator,
     String state,
     @Json.OmitUnknown String protocol,
-    long memberCount,
+    @Json.OmitUnknown long memberCount,
     @Json.OmitUnknown @Json.Seconds @JsonProperty("idleSeconds") long idleNanos,
     @JsonIgnore List<GroupMember> members,
     @JsonIgnore List<PartitionLag> partitions) {
@@ -32,6 +33,10 @@ public record GroupLag(
       }
     }
     return false;
+  }
+
+  public boolean hasMembers() {
+    return memberCount != 0;
   }
 
   /** The sum over the partitions. */

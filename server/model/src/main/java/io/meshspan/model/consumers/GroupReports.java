@@ -56,7 +56,9 @@ final class GroupReports {
     if (positions.size() < part.partitionCount()) {
       return Optional.empty();
     }
-    updateSubscription(part.state());
+    if (part.memberCount() >= 0) {
+      updateSubscription(part.state());
+    }
     List<PartitionLag> partitions = new ArrayList<>(positions.size());
     for (GroupStatus.Position each : positions.values()) {
       if (each.owner().isPresent()

@@ -15,6 +15,7 @@ import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_PROTOCOL;
 import static io.meshspan.model.names.AttributeNames.CONSUMER_GROUP_STATE;
 import static io.meshspan.model.names.AttributeNames.MESSAGING_CONSUMER_GROUP_NAME;
 
+import io.meshspan.model.names.EnumValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 /**
  * A {@code consumer_group.status}: a coordinator's report of a group, or a part of it.
  *
+ * @param memberCount -1 if it has an unknown number of members
  * @param partitionCount the number of partitions in all parts
  * @param idleNanos the time since the last commit; -1 if unknown
  */
@@ -89,11 +91,20 @@ public record GroupStatus(
         span.text(MESSAGING_CONSUMER_GROUP_NAME),
         span.text(CONSUMER_GROUP_STATE),
         span.text(CONSUMER_GROUP_PROTOCOL),
-        Math.max(members.size(), span.number(CONSUMER_GROUP_MEMBER_COUNT)),
+        memberCountOf(span, members.size()),
         partitionCount,
         span.nanos(CONSUMER_GROUP_IDLE_TIME),
         members,
         positions);
+  }
+
+  private static long memberCountOf(SpanFields span, int listed) {
+    long count = span.number(CONSUMER_GROUP_MEMBER_COUNT);
+    String state = span.text(CONSUMER_GROUP_STATE);
+    boolean hasMembers =
+        state.equals(EnumValues.CONSUMER_GROUP_STATE_STABLE)
+            || state.equals(EnumValues.CONSUMER_GROUP_STATE_REBALANCING);
+    return count < 0 && listed == 0 && hasMembers ? -1 : Math.max(listed, count);
   }
 
   /**

@@ -18,7 +18,7 @@ public record TopicReader(
     @Json.UnixNano long lastReport,
     String state,
     boolean isInactive,
-    long memberCount,
+    @Json.OmitUnknown long memberCount,
     @Json.OmitUnknown @Json.Seconds @JsonProperty("lagSeconds") long lagNanos,
     @Json.OmitUnknown long lagRecords,
     boolean isLagEstimated,

@@ -1,6 +1,7 @@
 package io.meshspan.instrumentation.kafka;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +52,13 @@ record CoordinatedGroup(Object group, Map<?, ?> offsetsByGroup) {
               if (protocol == GroupProtocol.OLD_CLASSIC) {
                 addOwnOffsets(snapshot);
               } else if (offsetsByGroup.get(protocol.idOf(group)) instanceof Map<?, ?> byTopic) {
+                Collection<?> read = protocol.topicsOf(group).orElse(byTopic.keySet());
                 byTopic.forEach(
-                    (topic, commits) -> addOffsets(snapshot, (String) topic, (Map<?, ?>) commits));
+                    (topic, commits) -> {
+                      if (read.contains(topic)) {
+                        addOffsets(snapshot, (String) topic, (Map<?, ?>) commits);
+                      }
+                    });
               }
               return snapshot;
             });

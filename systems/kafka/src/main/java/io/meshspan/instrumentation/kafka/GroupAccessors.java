@@ -86,6 +86,12 @@ final class GroupAccessors {
       Accessor.of("assignedPartitions", CONSUMER_MEMBER).as(Map.class);
   static final Accessor STREAMS_MEMBERS =
       Accessor.of("members", NEW + "streams.StreamsGroup").as(Map.class).ifClassExists();
+  static final Accessor STREAMS_TOPOLOGY =
+      Accessor.of("topology", NEW + "streams.StreamsGroup").as(Optional.class).ifClassExists();
+  static final Accessor TOPOLOGY_TOPICS =
+      Accessor.of("requiredTopics", NEW + "streams.StreamsTopology")
+          .as(Collection.class)
+          .ifClassExists();
   static final Accessor HEARTBEAT_GROUP = Accessor.of("groupId", HEARTBEAT).as(String.class);
   static final Accessor HEARTBEAT_MEMBER = Accessor.of("memberId", HEARTBEAT).as(String.class);
   static final Accessor HEARTBEAT_EPOCH = Accessor.of("memberEpoch", HEARTBEAT).asLong();

@@ -2,6 +2,7 @@ package io.meshspan.instrumentation.kafka;
 
 import io.meshspan.instrumentation.common.hooks.Accessor;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,17 @@ enum GroupProtocol {
         .get(group)
         .toString()
         .equals("Stable");
+  }
+
+  /**
+   * The topics in a streams group's topology. In other groups, the assignments show which topics
+   * were dropped.
+   */
+  Optional<Collection<?>> topicsOf(Object group) {
+    return this == STREAMS
+        ? ((Optional<?>) GroupAccessors.STREAMS_TOPOLOGY.get(group))
+            .map(topology -> (Collection<?>) GroupAccessors.TOPOLOGY_TOPICS.get(topology))
+        : Optional.empty();
   }
 
   /** The members by their IDs. */

@@ -112,7 +112,7 @@ final class ConsumersTool {
   private void group(GroupHistory history) {
     GroupLag group = history.lag();
     answer.line(
-        "- %s: %s; %s%s; members: %d; partitions: %d; topics: %s",
+        "- %s: %s; %s%s; members: %s; partitions: %d; topics: %s",
         group.name(), // whole, so that it can be passed as an argument
         group.isKnown()
             ? lag(group.nanos(), group.records(), group.isEstimate(), group.isLowerBound())
@@ -121,7 +121,7 @@ final class ConsumersTool {
             : "lag unknown",
         answer.value(group.state()),
         history.isInactive() ? ", inactive" : "",
-        group.memberCount(),
+        group.memberCount() < 0 ? "unknown" : Long.toString(group.memberCount()),
         history.partitionCount(),
         answer.value(String.join(", ", group.topics())));
   }

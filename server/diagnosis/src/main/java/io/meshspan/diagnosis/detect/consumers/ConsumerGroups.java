@@ -165,8 +165,7 @@ public final class ConsumerGroups {
             .collect(Collectors.toSet());
     return Stream.ofNullable(clusters.get(mesh))
         .flatMap(cluster -> cluster.lags.groups(now).stream())
-        .filter(
-            each -> each.isKnown() && (each.memberCount() > 0 || alerting.contains(each.name())))
+        .filter(each -> each.isKnown() && (each.hasMembers() || alerting.contains(each.name())))
         .map(each -> Map.entry(each.name(), each.nanos()))
         .max(Map.Entry.comparingByValue())
         .map(

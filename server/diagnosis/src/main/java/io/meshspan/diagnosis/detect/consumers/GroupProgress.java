@@ -53,7 +53,7 @@ final class GroupProgress {
   void add(GroupLag group, GroupLimits limits, boolean isLagging) {
     long elapsed = group.at() - at;
     at = group.at();
-    boolean hasMembers = group.memberCount() > 0;
+    boolean hasMembers = group.hasMembers();
     boolean isActive = updatePartitions(group) || hasMembers;
     long activeTime = 0;
     if (isActive) {
@@ -71,7 +71,7 @@ final class GroupProgress {
       each.addActivity(activeTime, starts, at);
     }
     if (isActive) {
-      droppedTopics = hasMembers ? Set.of() : findDroppedTopics(group);
+      droppedTopics = group.memberCount() > 0 ? Set.of() : findDroppedTopics(group);
     }
     addOffsets(group, isActive, limits.growingLag(), isLagging);
   }
@@ -104,7 +104,7 @@ final class GroupProgress {
   }
 
   private PartitionProgress newProgress(PartitionLag lag, GroupLag group) {
-    boolean isRunning = group.memberCount() > 0 && group.idleNanos() < HOUR;
+    boolean isRunning = group.hasMembers() && group.idleNanos() < HOUR;
     return new PartitionProgress(
         lag,
         new CommitPace(rhythms.apply(KindNames.STUCK_CONSUMER, lag.topic())),
@@ -112,8 +112,8 @@ final class GroupProgress {
   }
 
   /**
-   * A group without members has no subscription. It may have dropped a topic for which it commits
-   * nothing.
+   * A group without known members shows no subscription. It may have dropped a topic for which it
+   * commits nothing.
    */
   private Set<String> findDroppedTopics(GroupLag group) {
     Set<String> dropped = new HashSet<>();
@@ -126,7 +126,7 @@ final class GroupProgress {
       (isCommitted ? read : dropped).add(each.lag().topic());
     }
     dropped.removeAll(read);
-    return dropped;
+    return read.isEmpty() && group.hasMembers() ? Set.of() : dropped;
   }
 
   private void addOffsets(GroupLag group, boolean isActive, long minLag, boolean isLagging) {

@@ -123,7 +123,7 @@ final class WatchedGroup {
         && next.nanos() <= next.idleNanos() + 2 * SECOND) {
       rebalances.onBatchEnded();
     }
-    if (isOfFirstReadings && reports == 0 && next.memberCount() > 0) {
+    if (isOfFirstReadings && reports == 0 && next.hasMembers()) {
       progress.presence().onFoundRunning();
     }
     findEarlierLag();
@@ -232,7 +232,7 @@ final class WatchedGroup {
   private boolean isReplacedBy(WatchedGroup other) {
     return other.firstSeenAt > firstSeenAt + MINUTE
         && Math.abs(other.firstSeenAt - progress.presence().absentSince()) < 5 * MINUTE
-        && other.lag.memberCount() > 0
+        && other.lag.hasMembers()
         && other.lag.topics().equals(lag.topics());
   }
 

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Presence;
 import io.meshspan.diagnosis.topology.node.SenderSummary;
+import io.meshspan.diagnosis.vitals.Figure;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
@@ -150,6 +152,25 @@ public final class WatcherStatuses {
         .map(gap -> CodeNames.line(gap, SpanFields.MAX_TEXT))
         .distinct()
         .limit(MAX_GAPS);
+  }
+
+  /** The number of facts that a mesh's watcher cannot read now, if there are any. */
+  public Optional<Figure> gapsOf(MeshId mesh, long now) {
+    return of(mesh)
+        .filter(each -> each.isReading(now))
+        .flatMap(Status::span)
+        .flatMap(
+            span -> {
+              int count = SpanFields.of(span).texts(AttributeNames.MESH_WATCHER_GAPS).size();
+              boolean isIncomplete =
+                  Boolean.parseBoolean(
+                      Attributes.text(span, AttributeNames.MESH_WATCHER_INCOMPLETE));
+              return count == 0
+                  ? Optional.empty()
+                  : Optional.of(
+                      Figure.of(Figure.Name.GAPS, count, Figure.count(count, "fact"))
+                          .when(isIncomplete, Figure.Level.INCOMPLETE, "Only partly watched"));
+            });
   }
 
   /** The watchers that have not announced a stop. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -20,7 +20,7 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The brokers and partitions at one reading.
@@ -36,8 +36,10 @@ record ClusterMetadata(
     Set<String> topics,
     Map<TopicPartition, Partition> partitions) {
 
+  private static final String OFFSETS_TOPIC = "__consumer_offsets";
+
   /** Empty if the cluster cannot be read. */
-  static Optional<ClusterMetadata> read(Admin admin, Requests requests) {
+  static Optional<ClusterMetadata> read(Admin admin, Requests requests, WatcherConfig config) {
     var nodes =
         requests.one(
             Fact.BROKERS,
@@ -55,19 +57,19 @@ record ClusterMetadata(
     if (names.isEmpty()) {
       return Optional.empty();
     }
+    List<String> watched = names.get().stream().filter(config::watchesTopic).sorted().toList();
     Map<String, TopicDescription> topics =
         requests.each(
             Fact.TOPICS,
-            new TreeSet<>(names.get()),
+            watched,
             asked ->
                 admin
                         .describeTopics(asked, requests.timed(new DescribeTopicsOptions()))
                         .topicNameValues()
                     ::get);
-    if (names.get().isEmpty()) {
-      requests.gaps.mayBeHidden(Fact.TOPICS, "No topic is visible");
-    } else if (topics.size() < names.get().size()
-        && (topics.isEmpty() || requests.lastFailure() instanceof TimeoutException)) {
+    requests.gaps.mayBeHidden(Fact.TOPICS, config.topics().describeMissing("topic", names.get()));
+    // Without most topics, brokers would seem to have no replicas.
+    if (topics.size() * 2 < watched.size()) {
       return Optional.empty();
     }
     Map<TopicPartition, Partition> partitions = new LinkedHashMap<>();
@@ -126,10 +128,30 @@ record ClusterMetadata(
         + ".";
   }
 
-  /**
-   * False only if the internal topics are visible, and show that no producer has used transactions.
-   */
-  boolean mayHaveTransactions() {
-    return topics.contains("__transaction_state") || !topics.contains("__consumer_offsets");
+  /** Whether the internal topics are visible, and the one for transactions is not among them. */
+  boolean lacksTransactionLog() {
+    return topics.contains(OFFSETS_TOPIC) && !topics.contains("__transaction_state");
+  }
+
+  /** A group's coordinator by Kafka's rule, or any broker if the topic of offsets is hidden. */
+  int presumedCoordinatorOf(String group) {
+    int count = 0;
+    while (partitions.containsKey(new TopicPartition(OFFSETS_TOPIC, count))) {
+      count++;
+    }
+    int leader =
+        count == 0
+            ? -1
+            : partitions
+                .get(new TopicPartition(OFFSETS_TOPIC, Utils.abs(group.hashCode()) % count))
+                .leader();
+    return leader < 0 ? Collections.min(addresses.keySet()) : leader;
+  }
+
+  /** Takes the number of observers of each topic. */
+  ClusterMetadata withObservers(ToIntFunction<String> observers) {
+    Map<TopicPartition, Partition> changed = new LinkedHashMap<>(partitions);
+    changed.replaceAll((name, each) -> each.withObservers(observers.applyAsInt(name.topic())));
+    return new ClusterMetadata(at, addresses, answering, topics, changed);
   }
 }

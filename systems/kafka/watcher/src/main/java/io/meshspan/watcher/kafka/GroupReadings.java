@@ -2,6 +2,7 @@ package io.meshspan.watcher.kafka;
 
 import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 
+import io.meshspan.api.consumergroup.GroupState;
 import io.meshspan.api.consumergroup.MemberChangeReason;
 import io.meshspan.api.consumergroup.StatusSpan;
 import io.meshspan.api.core.TypedSpan;
@@ -13,7 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -25,7 +28,7 @@ final class GroupReadings {
 
   private GroupDescription group;
   private Map<TopicPartition, Long> committed; // null before the first status
-  private long describedAt;
+
   private long restlessUntil;
   private long readAt;
   private OptionalLong committedAfter = OptionalLong.empty();
@@ -35,8 +38,8 @@ final class GroupReadings {
     restlessUntil = now;
   }
 
-  long describedAt() {
-    return describedAt;
+  int coordinator() {
+    return group.coordinator();
   }
 
   /** Whether its members have changed lately. */
@@ -47,7 +50,9 @@ final class GroupReadings {
   void reportMembers(GroupDescription next, BrokerSpans spans) {
     GroupDescription old = group;
     group = next;
-    describedAt = spans.now();
+    if (old.hasUnknownMembers() || next.hasUnknownMembers()) {
+      return;
+    }
     if (old.epoch() != next.epoch() || !old.members().keySet().equals(next.members().keySet())) {
       restlessUntil = spans.now() + RESTLESS;
       reportChanges(old, next, MemberChangeReason.DEPARTED, spans);
@@ -79,6 +84,7 @@ final class GroupReadings {
 
   void reportStatus(
       Map<TopicPartition, Long> offsets,
+      Predicate<TopicPartition> isWatched,
       Function<TopicPartition, Optional<WatchedLog>> logs,
       boolean mayHaveTransactions,
       BrokerSpans spans) {
@@ -91,9 +97,15 @@ final class GroupReadings {
     group
         .members()
         .forEach((id, member) -> member.partitions().forEach(each -> owners.put(each, id)));
+    Set<TopicPartition> read =
+        group.isStable() && !owners.isEmpty() ? owners.keySet() : offsets.keySet();
+    if (!read.isEmpty() && read.stream().noneMatch(isWatched)) {
+      return;
+    }
     List<TopicPartition> all =
         Stream.concat(offsets.keySet().stream(), owners.keySet().stream())
             .distinct()
+            .filter(isWatched)
             .sorted(BY_NAME)
             .toList();
     for (List<TopicPartition> part :
@@ -103,15 +115,15 @@ final class GroupReadings {
               .consumerGroup()
               .status(ClientNames.clean(group.name()), group.state())
               .protocol(group.protocol())
-              .memberCount(group.members().size())
               .partitionCount(all.size())
               .partitions(part.stream().map(TopicPartition::toString).toList())
               .committedOffsets(part.stream().mapToLong(this::offsetOf).toArray());
-      if (group.members().isEmpty()) {
+      if (group.state() == GroupState.EMPTY) {
+        span.memberCount(0);
         // Members also commit unchanged offsets, which cannot be seen.
         committedAfter.ifPresent(at -> span.idleTime((spans.now() - at) / 1e9));
-      } else {
-        addMembers(span, part, owners);
+      } else if (!group.hasUnknownMembers()) {
+        addMembers(span.memberCount(group.members().size()), part, owners);
       }
       List<WatchedLog.Age> ages =
           part.stream()

@@ -1,46 +1,51 @@
 package io.meshspan.watcher.kafka;
 
-import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClassicGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.DescribeStreamsGroupsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Reads the members and committed offsets of all consumer groups. */
 final class Groups {
 
   private static final int MAX_RESTLESS = 20;
-  private static final long FORGOTTEN_AFTER = 120 * SECOND;
-
-  /** Kafka Connect and schema registries also form groups, which read no partitions. */
-  private static final Set<String> PROTOCOLS = Set.of("consumer", "streams", "");
 
   private final Admin admin;
   private final Requests requests;
   private final Supplier<BrokerSpans> spans;
   private final Logs logs;
   private final Map<String, GroupReadings> groups = new HashMap<>();
-  private final Map<String, GroupType> types = new TreeMap<>();
+  private final WatcherConfig config;
+  private final GroupDirectory directory;
 
-  Groups(Admin admin, Requests requests, Logs logs, Supplier<BrokerSpans> spans) {
+  Groups(
+      Admin admin,
+      Requests requests,
+      Logs logs,
+      Supplier<BrokerSpans> spans,
+      WatcherConfig config) {
+    this.config = config;
+    this.directory = new GroupDirectory(admin, requests, config.groups());
     this.admin = admin;
     this.requests = requests;
     this.logs = logs;
@@ -49,12 +54,37 @@ final class Groups {
 
   /** Reads the logs after the commits, so that no group seems to be beyond the end. */
   void report(ClusterMetadata cluster) {
-    list(cluster);
+    directory.refresh(cluster);
+    List<Integer> unreachable = cluster.unreachable();
+    // Each call to a silent coordinator would take its whole timeout.
+    List<String> names =
+        directory.names().stream()
+            .filter(
+                name ->
+                    directory.listingOf(name).isPresent()
+                        || !groups.containsKey(name)
+                        || !unreachable.contains(groups.get(name).coordinator()))
+            .toList();
+    Set<String> described = describe(names);
     Map<String, Map<TopicPartition, Long>> offsets = new LinkedHashMap<>();
-    Requests.batches(describe(List.copyOf(types.keySet())), Requests.BATCH)
-        .forEach(batch -> offsets.putAll(readOffsets(batch)));
+    Requests.batches(names, Requests.BATCH).forEach(batch -> offsets.putAll(readOffsets(batch)));
+    directory.prune(
+        name ->
+            offsets.getOrDefault(name, Map.of()).isEmpty()
+                && requests
+                    .gaps
+                    .causeOf(Fact.COMMITS, name)
+                    .filter(RetriableException.class::isInstance)
+                    .isEmpty());
+    groups.keySet().retainAll(directory.names());
+    offsets.keySet().retainAll(directory.names());
     BrokerSpans reading = spans.get();
-    logs.report(cluster, reading);
+    for (String name : List.copyOf(offsets.keySet())) {
+      if (!described.contains(name)) {
+        withoutMembers(name, cluster)
+            .ifPresentOrElse(each -> reportMembers(each, reading), () -> offsets.remove(name));
+      }
+    }
     Map<TopicPartition, List<Long>> commits = new HashMap<>();
     offsets
         .values()
@@ -63,11 +93,50 @@ final class Groups {
                 each.forEach(
                     (partition, offset) ->
                         commits.computeIfAbsent(partition, any -> new ArrayList<>()).add(offset)));
+    logs.report(cluster, commits, reading);
     logs.searchAges(commits);
+    // A task of a streams group has one number for all its topics, even for those with fewer
+    // partitions.
+    Predicate<TopicPartition> isWatched =
+        each ->
+            cluster.topics().contains(each.topic())
+                ? cluster.partitions().containsKey(each)
+                : config.watchesTopic(each.topic());
     offsets.forEach(
         (name, own) ->
-            groups.get(name).reportStatus(own, logs::find, cluster.mayHaveTransactions(), reading));
-    groups.values().removeIf(each -> reading.now() - each.describedAt() > FORGOTTEN_AFTER);
+            groups
+                .get(name)
+                .reportStatus(own, isWatched, logs::find, logs.mayHaveMarkers(), reading));
+  }
+
+  /** What the list says of a group that was not described; empty if that leaves its state open. */
+  private Optional<GroupDescription> withoutMembers(String name, ClusterMetadata cluster) {
+    boolean isTransient =
+        requests
+            .gaps
+            .causeOf(Fact.MEMBERS, name)
+            .filter(RetriableException.class::isInstance)
+            .isPresent();
+    Optional<GroupListing> listing = directory.listingOf(name);
+    Optional<GroupState> state = listing.flatMap(GroupListing::groupState);
+    if (state.isEmpty() && !isTransient) {
+      state =
+          directory.hasVanished(name)
+              ? Optional.of(GroupState.EMPTY)
+              : listing.map(any -> GroupState.STABLE);
+    }
+    int coordinator =
+        isTransient && groups.containsKey(name)
+            ? groups.get(name).coordinator()
+            : cluster.presumedCoordinatorOf(name);
+    return state.map(
+        each -> GroupDescription.withoutMembers(name, coordinator, directory.typeOf(name), each));
+  }
+
+  private void reportMembers(GroupDescription group, BrokerSpans reading) {
+    groups
+        .computeIfAbsent(group.name(), any -> new GroupReadings(group, reading.now()))
+        .reportMembers(group, reading);
   }
 
   /**
@@ -77,43 +146,23 @@ final class Groups {
   void reportRestless(long now) {
     describe(
         groups.keySet().stream()
-            .filter(name -> types.containsKey(name) && groups.get(name).isRestless(now))
+            .filter(name -> directory.names().contains(name) && groups.get(name).isRestless(now))
             .limit(MAX_RESTLESS)
             .toList());
   }
 
-  private void list(ClusterMetadata cluster) {
-    requests
-        .one(Fact.GROUPS, () -> admin.listGroups(requests.timed(new ListGroupsOptions())).valid())
-        .ifPresent(
-            listed -> {
-              types.clear();
-              listed.stream()
-                  .filter(each -> PROTOCOLS.contains(each.protocol()))
-                  .forEach(
-                      each -> types.put(each.groupId(), each.type().orElse(GroupType.CLASSIC)));
-              if (listed.isEmpty() && cluster.unreachable().isEmpty()) {
-                requests.gaps.mayBeHidden(Fact.GROUPS, "No consumer group is visible");
-              }
-            });
-  }
-
   /** Returns the groups that were described. */
-  private List<String> describe(List<String> names) {
+  private Set<String> describe(List<String> names) {
     List<GroupDescription> found = new ArrayList<>();
-    for (var byType : names.stream().collect(Collectors.groupingBy(types::get)).entrySet()) {
+    for (var byType : names.stream().collect(Collectors.groupingBy(directory::typeOf)).entrySet()) {
       for (List<String> batch : Requests.batches(byType.getValue(), Requests.BATCH)) {
         found.addAll(
             requests.each(Fact.MEMBERS, batch, asked -> send(byType.getKey(), asked)).values());
       }
     }
     BrokerSpans reading = spans.get();
-    found.forEach(
-        each ->
-            groups
-                .computeIfAbsent(each.name(), any -> new GroupReadings(each, reading.now()))
-                .reportMembers(each, reading));
-    return found.stream().map(GroupDescription::name).toList();
+    found.forEach(each -> reportMembers(each, reading));
+    return found.stream().map(GroupDescription::name).collect(Collectors.toSet());
   }
 
   /**

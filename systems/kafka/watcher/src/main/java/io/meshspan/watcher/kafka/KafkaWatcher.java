@@ -5,6 +5,7 @@ import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.mesh.WatcherState;
 import io.meshspan.api.mesh.WatcherStatusSpan;
+import io.meshspan.instrumentation.common.server.ClientNames;
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.ServerIdentity;
 import io.meshspan.watcher.kafka.connection.KafkaConnection;
@@ -32,8 +33,12 @@ public final class KafkaWatcher implements AutoCloseable {
 
   private static final long FIRST_PERIOD = 3 * SECOND;
 
+  /** The least timeout for log directories, since a broker lists every replica in them. */
+  private static final int DISKS_TIMEOUT_MILLIS = 10_000;
+
   private final String id = ServerIdentity.shortened(UUID.randomUUID().toString());
   private final KafkaConnection connection;
+  private final WatcherConfig config;
   private final Consumer<String> log;
   private final Pace pace = new Pace();
   private final Requests requests;
@@ -56,17 +61,22 @@ public final class KafkaWatcher implements AutoCloseable {
    *
    * @param log gets a sentence when the connection is lost or back, or a fact cannot be read
    */
-  public KafkaWatcher(KafkaConnection connection, Consumer<String> log) {
+  public KafkaWatcher(KafkaConnection connection, WatcherConfig config, Consumer<String> log) {
+    this.config = config;
     this.connection = connection;
     this.log = log;
     Admin admin = connection.admin();
     requests =
-        new Requests(new Gaps(connection::explain, System::nanoTime), pace, System::nanoTime);
+        new Requests(
+            new Gaps(connection::explain, System::nanoTime),
+            pace,
+            System::nanoTime,
+            config.skipped());
     settings = new Settings(admin, requests);
-    replication = new Replication(settings::minInSync);
-    logs = new Logs(admin, requests);
-    groups = new Groups(admin, requests, logs, this::spans);
+    replication = new Replication(topic -> settings.of(topic).minInSync(), config.restartTime());
     transactions = new Transactions(admin, requests);
+    logs = new Logs(admin, requests, settings, transactions);
+    groups = new Groups(admin, requests, logs, this::spans, config);
     disks = new Disks(requests.gaps);
   }
 
@@ -118,6 +128,9 @@ public final class KafkaWatcher implements AutoCloseable {
                     && cluster.filter(each -> !each.answering().isEmpty()).isPresent());
         long pause =
             firstReadings.getCount() > 1 ? Math.max(SECOND / 2, FIRST_PERIOD - duration) : usual;
+        if (firstReadings.getCount() == 1) {
+          requests.gaps.confirmAll(); // a check from a script ends here
+        }
         reportStatus(cluster, duration + pause);
         firstReadings.countDown();
         pause(pause, areAllAnswering && pause <= Pace.PERIOD);
@@ -140,7 +153,7 @@ public final class KafkaWatcher implements AutoCloseable {
     String before = error;
     Optional<ClusterMetadata> cluster = Optional.empty();
     try {
-      cluster = ClusterMetadata.read(connection.admin(), requests);
+      cluster = ClusterMetadata.read(connection.admin(), requests, config);
       error = cluster.isPresent() ? "" : connection.explain(requests.lastFailure());
     } catch (CancellationException e) {
       throw e;
@@ -157,7 +170,9 @@ public final class KafkaWatcher implements AutoCloseable {
     return cluster;
   }
 
-  private void report(ClusterMetadata cluster) {
+  private void report(ClusterMetadata listed) {
+    guarded(Fact.TOPIC_SETTINGS, () -> settings.readUnderReplicated(listed));
+    ClusterMetadata cluster = listed.withObservers(topic -> settings.of(topic).observers());
     guarded(Fact.TOPICS, () -> replication.report(cluster, spans()));
     if (offsetsDue.isDue(cluster.at()) || firstReadings.getCount() > 0) {
       guarded(Fact.GROUPS, () -> groups.report(cluster));
@@ -173,17 +188,16 @@ public final class KafkaWatcher implements AutoCloseable {
   }
 
   private void reportDisks(ClusterMetadata cluster) {
+    var options = requests.timed(new DescribeLogDirsOptions());
+    options.timeoutMs(Math.max(options.timeoutMs(), DISKS_TIMEOUT_MILLIS));
     Map<Integer, Map<String, LogDirDescription>> answers =
         requests.each(
             Fact.DISKS,
             cluster.answering(),
-            asked ->
-                connection
-                        .admin()
-                        .describeLogDirs(asked, requests.timed(new DescribeLogDirsOptions()))
-                        .descriptions()
-                    ::get);
-    answers.forEach((broker, directories) -> disks.report(broker, directories, spans()));
+            asked -> connection.admin().describeLogDirs(asked, options).descriptions()::get);
+    answers.forEach(
+        (broker, directories) ->
+            guarded(Fact.DISKS, () -> disks.report(broker, directories, spans())));
   }
 
   /**
@@ -209,12 +223,21 @@ public final class KafkaWatcher implements AutoCloseable {
       return;
     }
     List<Integer> unreachable = cluster.get().unreachable();
+    Map<Fact, List<String>> byFact = requests.gaps.sentences();
     List<String> gaps =
         Stream.concat(
-                requests.gaps.sentences().stream(),
+                byFact.values().stream().flatMap(List::stream),
                 unreachable.stream().map(cluster.get()::describeUnreachable))
             .toList();
+    // The name also gets its own attribute, so that redaction finds it.
+    requests
+        .gaps
+        .namedGroup()
+        .ifPresent(
+            name ->
+                span.span().setAttribute("messaging.consumer.group.name", ClientNames.clean(name)));
     span.gaps(gaps)
+        .incomplete(!unreachable.isEmpty() || byFact.keySet().stream().anyMatch(Fact::isEssential))
         .unreachable(unreachable.stream().map(BrokerSpans::nameOf).toList())
         .closeAt(spans.wallClock());
     gaps.stream().filter(each -> !logged.contains(each)).forEach(log);

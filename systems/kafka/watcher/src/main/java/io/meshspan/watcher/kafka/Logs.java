@@ -4,14 +4,16 @@ import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 
 import io.meshspan.api.core.TypedSpan;
 import io.meshspan.instrumentation.common.server.ReplicaColumns;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -29,21 +31,23 @@ final class Logs {
    * An age takes about 12 searches, and each reads the broker's disk. The rest wait for the next
    * reading.
    */
-  private static final int MAX_SEARCHES = 30;
-
-  private static final int MAX_SEARCHED_PARTITIONS = 4_000;
+  private static final int MAX_CALLS = 20;
 
   private final Admin admin;
   private final Requests requests;
+  private final Settings settings;
+  private final Transactions transactions;
   private final Map<TopicPartition, WatchedLog> logs = new HashMap<>();
   private Set<TopicPartition> current = Set.of();
 
-  Logs(Admin admin, Requests requests) {
+  Logs(Admin admin, Requests requests, Settings settings, Transactions transactions) {
+    this.settings = settings;
+    this.transactions = transactions;
     this.admin = admin;
     this.requests = requests;
   }
 
-  void report(ClusterMetadata cluster, BrokerSpans spans) {
+  void report(ClusterMetadata cluster, Map<TopicPartition, List<Long>> commits, BrokerSpans spans) {
     List<TopicPartition> led =
         cluster.partitions().values().stream()
             .filter(each -> !each.isInternal() && cluster.answering().contains(each.leader()))
@@ -52,21 +56,28 @@ final class Logs {
             .toList();
     // In this order, a concurrent write does not look like an open transaction.
     var starts =
-        ask(Fact.LOG_OFFSETS, led, any -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        ask(Fact.START_OFFSETS, led, any -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     var ends =
         ask(
-            Fact.LOG_OFFSETS,
+            Fact.END_OFFSETS,
             starts.keySet(),
             any -> OffsetSpec.latest(),
             IsolationLevel.READ_UNCOMMITTED);
+    transactions.checkUse(cluster);
+    List<TopicPartition> mayBeBlocked =
+        ends.keySet().stream()
+            .filter(
+                name ->
+                    transactions.mayBeInUse()
+                        || commits.getOrDefault(name, List.of()).stream()
+                            .anyMatch(each -> each < ends.get(name).offset()))
+            .toList();
     var stables =
-        cluster.mayHaveTransactions()
-            ? ask(
-                Fact.LOG_OFFSETS,
-                ends.keySet(),
-                any -> OffsetSpec.latest(),
-                IsolationLevel.READ_COMMITTED)
-            : ends;
+        ask(
+            Fact.STABLE_OFFSETS,
+            mayBeBlocked,
+            any -> OffsetSpec.latest(),
+            IsolationLevel.READ_COMMITTED);
     long now = spans.wallClock().toEpochMilli();
     logs.keySet().retainAll(cluster.partitions().keySet());
     ends.forEach(
@@ -105,32 +116,43 @@ final class Logs {
     return part.stream().map(each -> logs.get(each.name())).mapToLong(value).toArray();
   }
 
-  /** Searches the times of the records at these committed offsets, for about a second at most. */
+  /**
+   * Searches the times of the records at these committed offsets, for about a second. Leaves out
+   * tiered topics, in which each search can make a broker download a segment.
+   */
   void searchAges(Map<TopicPartition, List<Long>> commits) {
+    if (requests.skips(Fact.RECORD_AGES)) {
+      return;
+    }
+    Function<TopicPartition, OptionalLong> question =
+        name -> logs.get(name).nextQuestion(commits.get(name));
+    Deque<TopicPartition> open =
+        commits.keySet().stream()
+            .filter(name -> current.contains(name) && question.apply(name).isPresent())
+            .collect(Collectors.toCollection(ArrayDeque::new));
+    settings.readPending(open.stream().map(TopicPartition::topic));
+    open.removeIf(
+        name ->
+            settings.isPending(name.topic())
+                || settings.of(name.topic()).isTiered()
+                || !requests.gaps.mayAsk(Fact.RECORD_AGES, name));
     long deadline = System.nanoTime() + SECOND;
-    Set<TopicPartition> open = new HashSet<>(commits.keySet());
-    open.retainAll(current);
-    int budget = MAX_SEARCHED_PARTITIONS;
-    for (int i = 0;
-        i < MAX_SEARCHES && budget > 0 && !open.isEmpty() && System.nanoTime() - deadline < 0;
-        i++) {
+    for (int i = 0; i < MAX_CALLS && !open.isEmpty() && System.nanoTime() - deadline < 0; i++) {
       Map<TopicPartition, Long> times = new HashMap<>();
-      open.forEach(
-          name ->
-              logs.get(name)
-                  .nextQuestion(commits.get(name))
-                  .ifPresent(time -> times.put(name, time)));
+      while (!open.isEmpty() && times.size() < Requests.BATCH) {
+        TopicPartition name = open.remove();
+        question.apply(name).ifPresent(time -> times.put(name, time));
+      }
       var answers =
           ask(
               Fact.RECORD_AGES,
-              times.keySet().stream().limit(budget).toList(),
+              times.keySet(),
               name -> OffsetSpec.forTimestamp(times.get(name)),
               IsolationLevel.READ_UNCOMMITTED);
       answers.forEach(
           (name, found) ->
               logs.get(name).answer(times.get(name), found.offset(), found.timestamp()));
-      open = answers.keySet();
-      budget -= times.size();
+      open.addAll(answers.keySet());
     }
   }
 
@@ -156,6 +178,10 @@ final class Logs {
 
   Optional<WatchedLog> find(TopicPartition partition) {
     return Optional.ofNullable(logs.get(partition));
+  }
+
+  boolean mayHaveMarkers() {
+    return transactions.mayBeInUse();
   }
 
   boolean isAnyBlocked() {

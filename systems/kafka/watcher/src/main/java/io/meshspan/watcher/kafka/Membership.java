@@ -3,6 +3,7 @@ package io.meshspan.watcher.kafka;
 import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 
 import io.meshspan.api.replication.BrokerState;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +18,7 @@ final class Membership {
   /** With Kafka's defaults, no session expires sooner after a crash. */
   private static final long MIN_SESSION = 7 * SECOND;
 
-  /** How long a broker may be away after a stop in order. */
-  private static final long RESTART = 300 * SECOND;
-
-  /** The same if the readings were too far apart to show how it went. */
+  /** How long a broker may be away if the readings were too far apart to show how it went. */
   private static final long UNSEEN_STOP = 30 * SECOND;
 
   private static final class Broker {
@@ -33,6 +31,12 @@ final class Membership {
   }
 
   private final Map<Integer, Broker> brokers = new TreeMap<>();
+  private final Duration restartTime;
+
+  /** Takes how long a broker may be away after a graceful shutdown. */
+  Membership(Duration restartTime) {
+    this.restartTime = restartTime;
+  }
 
   void report(ClusterMetadata cluster, BrokerSpans spans) {
     Set<Integer> needed = new HashSet<>();
@@ -40,6 +44,7 @@ final class Membership {
     Set<Integer> lastReplicas = new HashSet<>();
     for (Partition each : cluster.partitions().values()) {
       needed.addAll(each.replicas());
+      needed.addAll(each.observers());
       if (each.leader() < 0) {
         lastReplicas.addAll(each.replicas());
       } else if (each.inSync().size() > 1) {
@@ -74,12 +79,12 @@ final class Membership {
     broker.listedAt = at;
   }
 
-  private static void onAbsent(Broker broker, boolean hasOfflinePartitions, long at) {
+  private void onAbsent(Broker broker, boolean hasOfflinePartitions, long at) {
     if (broker.state == null || broker.isSilent || hasOfflinePartitions) {
       broker.missingAt = at;
     } else if (broker.state == BrokerState.ACTIVE) {
       boolean isOrderly = broker.hasHandedOver || at - broker.listedAt < MIN_SESSION;
-      broker.missingAt = at + (isOrderly ? RESTART : UNSEEN_STOP);
+      broker.missingAt = at + (isOrderly ? restartTime.toNanos() : UNSEEN_STOP);
     }
     broker.state = at - broker.missingAt >= 0 ? BrokerState.MISSING : BrokerState.STOPPED;
   }

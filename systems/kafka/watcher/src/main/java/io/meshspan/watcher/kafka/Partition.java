@@ -15,7 +15,8 @@ import org.apache.kafka.common.Uuid;
  *
  * @param logId changes if the topic is created again; -1 if the cluster has no topic IDs
  * @param leader -1 if there is none
- * @param replicas without those that a reassignment is still filling
+ * @param replicas without those that a reassignment is still filling, and without observers
+ * @param observers replicas that are outside the ISR by design
  */
 record Partition(
     TopicPartition name,
@@ -23,7 +24,8 @@ record Partition(
     boolean isInternal,
     int leader,
     List<Integer> replicas,
-    List<Integer> inSync) {
+    List<Integer> inSync,
+    List<Integer> observers) {
   private static final int MAX_LISTED = 16;
 
   static Partition of(TopicDescription topic, TopicPartitionInfo info) {
@@ -34,7 +36,8 @@ record Partition(
         topic.isInternal(),
         info.leader() == null ? -1 : info.leader().id(),
         idsOf(info.replicas()),
-        idsOf(info.isr()));
+        idsOf(info.isr()),
+        List.of());
   }
 
   private static List<Integer> idsOf(List<Node> nodes) {
@@ -44,7 +47,20 @@ record Partition(
   Partition withoutReplicas(List<Integer> adding) {
     List<Integer> kept =
         replicas.stream().filter(id -> inSync.contains(id) || !adding.contains(id)).toList();
-    return new Partition(name, logId, isInternal, leader, kept, inSync);
+    return new Partition(name, logId, isInternal, leader, kept, inSync, observers);
+  }
+
+  /**
+   * Confluent Server lists a partition's observers last. One that was promoted to the ISR is a
+   * replica.
+   */
+  Partition withObservers(int count) {
+    if (count <= 0 || count >= replicas.size()) {
+      return this;
+    }
+    List<Integer> last = replicas.subList(replicas.size() - count, replicas.size());
+    return new Partition(
+        name, logId, isInternal, leader, withoutReplicas(last).replicas(), inSync, last);
   }
 
   /** The replicas that its leader lacks. */

@@ -1,6 +1,7 @@
 package io.meshspan.watcher.kafka;
 
 import io.meshspan.api.replication.BrokerState;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,28 +9,34 @@ import java.util.function.ToLongFunction;
 
 /** Reports the spans of the family {@code replication}. */
 final class Replication {
-  private final Membership membership = new Membership();
-  private final Followers followers = new Followers(membership);
+  private final Membership membership;
+  private final Followers followers;
   private final ToLongFunction<String> minInSync;
   private ClusterMetadata previous;
 
   /** Takes a topic's least number of in-sync replicas, which is 0 if it is unknown. */
-  Replication(ToLongFunction<String> minInSync) {
+  Replication(ToLongFunction<String> minInSync, Duration restartTime) {
+    this.membership = new Membership(restartTime);
+    this.followers = new Followers(membership);
     this.minInSync = minInSync;
   }
 
   void report(ClusterMetadata cluster, BrokerSpans spans) {
     previous = previous == null ? cluster : previous;
     var byLeader = Partition.byLeader(cluster.partitions().values().stream());
-    Map<Integer, Integer> replicas = new HashMap<>();
+    Map<Integer, Integer> following = new HashMap<>();
     cluster
         .partitions()
         .values()
-        .forEach(each -> each.replicas().forEach(id -> replicas.merge(id, 1, Integer::sum)));
+        .forEach(
+            each ->
+                each.replicas().stream()
+                    .filter(id -> id != each.leader())
+                    .forEach(id -> following.merge(id, 1, Integer::sum)));
     for (int id : cluster.addresses().keySet()) {
       List<Partition> led = byLeader.getOrDefault(id, List.of());
       reportStatus(
-          id, led, replicas.getOrDefault(id, 0), byLeader.getOrDefault(-1, List.of()), spans);
+          id, led, following.getOrDefault(id, 0), byLeader.getOrDefault(-1, List.of()), spans);
       reportNewLeadership(id, led, spans);
     }
     membership.report(cluster, spans);
@@ -38,12 +45,12 @@ final class Replication {
   }
 
   private void reportStatus(
-      int broker, List<Partition> led, int replicas, List<Partition> offline, BrokerSpans spans) {
+      int broker, List<Partition> led, int following, List<Partition> offline, BrokerSpans spans) {
     List<Partition> lacking = led.stream().filter(each -> !each.outOfSync().isEmpty()).toList();
     var span =
         spans
             .replication()
-            .status(led.size(), replicas - led.size())
+            .status(led.size(), following)
             .brokerState(BrokerState.ACTIVE)
             .underReplicated(lacking.size())
             .offline(offline.size())

@@ -1,9 +1,8 @@
 package io.meshspan.watcher.kafka;
 
-import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
-
+import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +17,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AbstractOptions;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * Makes one admin call at a time, and waits for all of its answers. A call that fails loses only
- * its own fact. An interrupt ends the wait with a {@link CancellationException}.
+ * Makes one admin call at a time, and waits for all of its answers. A bad answer loses only its own
+ * fact. An interrupt ends the wait with a {@link CancellationException}.
  */
 final class Requests {
   /**
@@ -32,16 +31,14 @@ final class Requests {
    */
   static final int BATCH = 200;
 
-  /** A broker logs each refusal, so a refused call is not repeated at once. */
-  private static final long RETRY_REFUSED = 60 * SECOND;
-
   final Gaps gaps;
   private final Pace pace;
   private final LongSupplier clock;
-  private final Map<List<?>, Long> refusedAt = new HashMap<>();
+  private final Set<Fact> skipped;
   private Throwable lastFailure;
 
-  Requests(Gaps gaps, Pace pace, LongSupplier clock) {
+  Requests(Gaps gaps, Pace pace, LongSupplier clock, Set<Fact> skipped) {
+    this.skipped = skipped;
     this.gaps = gaps;
     this.pace = pace;
     this.clock = clock;
@@ -63,49 +60,69 @@ final class Requests {
    */
   <K, V> Map<K, V> each(
       Fact fact, Collection<K> keys, Function<List<K>, Function<K, KafkaFuture<V>>> call) {
-    long start = clock.getAsLong();
-    refusedAt.values().removeIf(at -> start - at > RETRY_REFUSED);
-    List<K> asked =
-        keys.stream()
-            .filter(key -> refusedAt.isEmpty() || !refusedAt.containsKey(List.of(fact, key)))
-            .toList();
+    List<K> asked = keys.stream().filter(key -> !skips(fact) && gaps.mayAsk(fact, key)).toList();
     Map<K, V> answers = new LinkedHashMap<>();
-    if (asked.isEmpty()) {
-      return answers;
+    Map<K, Throwable> failures = new LinkedHashMap<>();
+    Deque<List<K>> pending = new ArrayDeque<>(asked.isEmpty() ? List.of() : List.of(asked));
+    long deadline = clock.getAsLong() + pace.timeout();
+    while (!pending.isEmpty()) {
+      List<K> batch = pending.pop();
+      Map<K, Throwable> failed = send(fact, batch, call, answers);
+      List<K> suspects =
+          failed.keySet().stream().filter(key -> FailedRead.isMalformed(failed.get(key))).toList();
+      if (suspects.size() > 1) {
+        // One malformed entry fails all that the same broker answers for. Halving finds it.
+        batches(suspects, (suspects.size() + 1) / 2).forEach(pending::push);
+        suspects.forEach(failed::remove);
+      }
+      failures.putAll(failed);
+      if (clock.getAsLong() - deadline > 0) {
+        Throwable timeout = new TimeoutException();
+        pending.forEach(rest -> rest.forEach(key -> failures.put(key, timeout)));
+        pending.clear();
+      }
     }
-    Function<K, KafkaFuture<V>> results = call.apply(asked);
-    Throwable failure = null;
-    for (K key : asked) {
+    answers.keySet().forEach(key -> gaps.succeeded(fact, key));
+    failures.forEach((key, cause) -> gaps.failed(fact, key, cause, answers.isEmpty()));
+    return answers;
+  }
+
+  /** Adds the answers of one call, and returns its failures. */
+  private <K, V> Map<K, Throwable> send(
+      Fact fact,
+      List<K> batch,
+      Function<List<K>, Function<K, KafkaFuture<V>>> call,
+      Map<K, V> answers) {
+    long start = clock.getAsLong();
+    Function<K, KafkaFuture<V>> results = call.apply(batch);
+    Map<K, Throwable> failures = new LinkedHashMap<>();
+    for (K key : batch) {
       try {
         answers.put(key, results.apply(key).get());
       } catch (ExecutionException e) {
-        failure = e.getCause();
-        if (failure instanceof AuthorizationException
-            || failure instanceof UnsupportedVersionException) {
-          refusedAt.put(List.of(fact, key), start);
+        lastFailure = e.getCause();
+        if (lastFailure instanceof GroupIdNotFoundException) {
+          gaps.succeeded(fact, key); // there is nothing to read
+        } else {
+          failures.put(key, lastFailure);
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CancellationException();
       }
     }
-    finish(fact, failure, answers.isEmpty(), clock.getAsLong() - start);
-    return answers;
-  }
-
-  private void finish(Fact fact, Throwable failure, boolean isEmpty, long duration) {
+    long duration = clock.getAsLong() - start;
     // A list of groups succeeds without a broker that has timed out.
-    if (duration >= pace.timeout() / 10 * 9) {
+    if (duration >= pace.timeout() / 10 * 9 && !fact.readsStorage()) {
       pace.timedOut();
-    } else if (failure == null) {
+    } else if (failures.isEmpty() && fact != Fact.RECORD_AGES) {
       pace.answered(duration);
     }
-    if (failure == null) {
-      gaps.succeeded(fact);
-    } else {
-      lastFailure = failure;
-      gaps.failed(fact, failure, isEmpty);
-    }
+    return failures;
+  }
+
+  boolean skips(Fact fact) {
+    return skipped.contains(fact);
   }
 
   /** Null until a call has failed. */

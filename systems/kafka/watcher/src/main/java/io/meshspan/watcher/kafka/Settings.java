@@ -22,10 +22,6 @@ final class Settings {
   /** Kafka answers with all settings of a topic, so a large cluster's topics are read in turns. */
   private static final int TOPICS_PER_READING = 100;
 
-  private static final String MIN_IN_SYNC = "min.insync.replicas";
-
-  private record TopicSettings(long minInSync, Map<String, Object> overrides) {}
-
   private final Admin admin;
   private final Requests requests;
   private final Map<Integer, SettingsTracker> brokers = new HashMap<>();
@@ -37,9 +33,51 @@ final class Settings {
     this.requests = requests;
   }
 
-  /** Returns 0 if it is unknown. */
-  long minInSync(String topic) {
-    return topics.containsKey(topic) ? topics.get(topic).minInSync() : 0;
+  TopicSettings of(String topic) {
+    return topics.getOrDefault(topic, TopicSettings.UNKNOWN);
+  }
+
+  /** Whether its settings have not been asked for yet. */
+  boolean isPending(String topic) {
+    return !topics.containsKey(topic)
+        && !requests.skips(Fact.TOPIC_SETTINGS)
+        && requests
+            .gaps
+            .causeOf(Fact.TOPIC_SETTINGS, new ConfigResource(ConfigResource.Type.TOPIC, topic))
+            .isEmpty();
+  }
+
+  /**
+   * Reads the first of these topics that are pending, ahead of their turn. Returns false if it has
+   * read none.
+   */
+  boolean readPending(Stream<String> names) {
+    var configs =
+        read(
+            Fact.TOPIC_SETTINGS,
+            ConfigResource.Type.TOPIC,
+            names.distinct().filter(this::isPending).limit(TOPICS_PER_READING));
+    configs.forEach((resource, config) -> topics.put(resource.name(), TopicSettings.of(config)));
+    return !configs.isEmpty();
+  }
+
+  /**
+   * Settings tell whether a replica belongs in the ISR, and whether its partition still accepts
+   * writes.
+   */
+  void readUnderReplicated(ClusterMetadata cluster) {
+    List<String> names =
+        cluster.partitions().values().stream()
+            .filter(each -> !each.outOfSync().isEmpty())
+            .sorted(Comparator.comparingInt(each -> each.inSync().size()))
+            .map(each -> each.name().topic())
+            .toList();
+    boolean mayHideObservers = true;
+    while (mayHideObservers) {
+      mayHideObservers =
+          readPending(names.stream())
+              && topics.values().stream().anyMatch(each -> each.observers() > 0);
+    }
   }
 
   void reportBrokers(ClusterMetadata cluster, BrokerSpans spans) {
@@ -58,35 +96,16 @@ final class Settings {
     if (unread.isEmpty()) {
       unread.addAll(cluster.topics());
     }
-    // Whether these still accept writes depends on a setting.
-    Stream<String> urgent =
-        cluster.partitions().values().stream()
-            .filter(each -> !each.outOfSync().isEmpty())
-            .sorted(Comparator.comparingInt(each -> each.inSync().size()))
-            .map(each -> each.name().topic())
-            .filter(each -> !topics.containsKey(each))
-            .distinct()
-            .limit(TOPICS_PER_READING);
+
     Stream<String> next =
         Stream.generate(unread::poll)
             .limit(TOPICS_PER_READING)
             .filter(each -> each != null && cluster.topics().contains(each));
-    read(Fact.TOPIC_SETTINGS, ConfigResource.Type.TOPIC, Stream.concat(urgent, next).distinct())
+    read(Fact.TOPIC_SETTINGS, ConfigResource.Type.TOPIC, next)
         .forEach(
             (resource, config) -> {
-              long minimum =
-                  config.get(MIN_IN_SYNC) != null
-                          && valueOf(config.get(MIN_IN_SYNC)) instanceof Long number
-                      ? number
-                      : 0;
-              var overrides =
-                  valuesOf(
-                      config.entries().stream()
-                          .filter(
-                              each ->
-                                  each.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG));
-              TopicSettings old =
-                  topics.put(resource.name(), new TopicSettings(minimum, overrides));
+              TopicSettings settings = TopicSettings.of(config);
+              TopicSettings old = topics.put(resource.name(), settings);
               if (old != null) {
                 cluster.answering().stream()
                     .findFirst()
@@ -99,7 +118,7 @@ final class Settings {
                                         .between(
                                             "topic " + resource.name(),
                                             old.overrides(),
-                                            overrides)));
+                                            settings.overrides())));
               }
             });
   }

@@ -1,9 +1,13 @@
 package io.meshspan.watcher.kafka;
 
+import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
+
 import io.meshspan.api.core.TypedSpan;
 import io.meshspan.instrumentation.common.server.ClientNames;
+import io.meshspan.instrumentation.common.server.Interval;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
@@ -19,15 +23,40 @@ final class Transactions {
 
   private final Admin admin;
   private final Requests requests;
+  private final Interval listDue = new Interval(29 * SECOND);
   private int emptyLists;
+  private boolean lacksLog;
+  private boolean hasSeenOne;
 
   Transactions(Admin admin, Requests requests) {
     this.admin = admin;
     this.requests = requests;
   }
 
+  /** Redpanda has no topic for transactions, so a cluster without that topic is asked for them. */
+  void checkUse(ClusterMetadata cluster) {
+    lacksLog = cluster.lacksTransactionLog();
+    if (!mayBeInUse()
+        && !requests.skips(Fact.TRANSACTIONS)
+        && cluster.unreachable().isEmpty()
+        && listDue.isDue(cluster.at())) {
+      hasSeenOne =
+          requests
+              .one(
+                  Fact.TRANSACTION_USE,
+                  () -> admin.listTransactions(requests.timed(new ListTransactionsOptions())).all())
+              .filter(listed -> !listed.isEmpty())
+              .isPresent();
+    }
+  }
+
+  boolean mayBeInUse() {
+    return hasSeenOne || !lacksLog;
+  }
+
   /** Call it while a transaction blocks some partition. */
   void report(BrokerSpans spans) {
+    hasSeenOne = true;
     var listed =
         requests.one(
             Fact.TRANSACTIONS,
@@ -41,10 +70,10 @@ final class Transactions {
     List<String> ids =
         listed.orElse(List.of()).stream().map(TransactionListing::transactionalId).toList();
     emptyLists = listed.isPresent() && ids.isEmpty() ? emptyLists + 1 : 0;
-    if (emptyLists > 1) {
-      requests.gaps.mayBeHidden(
-          Fact.TRANSACTIONS, "The producer of an open transaction is not visible");
-    }
+    requests.gaps.mayBeHidden(
+        Fact.TRANSACTIONS,
+        Optional.of("The producer of an open transaction is not visible")
+            .filter(any -> emptyLists > 1));
     Map<String, TransactionDescription> open =
         requests.each(
             Fact.TRANSACTIONS,

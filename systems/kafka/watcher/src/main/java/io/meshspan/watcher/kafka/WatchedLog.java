@@ -139,7 +139,10 @@ final class WatchedLog {
     return isExact ? new Age(seconds, -1) : new Age(-1, seconds);
   }
 
-  /** Whether a group had caught up, and the little that came since may hold nothing to read. */
+  /**
+   * Whether a group had caught up with a recent reading, and the little that came since may hold
+   * nothing to read.
+   */
   boolean mayEndWithMarkers(long committed) {
     boolean isQuiet =
         growths.size() == 1
@@ -150,9 +153,7 @@ final class WatchedLog {
         && committed >= 0
         && end - committed > 1
         && end - committed < MAX_ABORTED_RECORDS
-        && growths.stream()
-            .anyMatch(
-                each -> each.offset() >= committed && each.offset() - committed <= MAX_MARKERS)
-        && (growths.size() <= MAX_ABORTS || committed >= growths.element().offset() - 1);
+        && committed
+            >= growths.element().offset() - (growths.size() <= MAX_ABORTS ? MAX_MARKERS : 1);
   }
 }

@@ -47,6 +47,6 @@ final class DisksTest {
 
     assertThat(spans.of("mesh.disk_status", "directory", "free", "error"))
         .containsExactlyInAnyOrder("/a - -", "/b - its log has the error");
-    assertThat(gaps.sentences()).singleElement().asString().contains("Kafka 3.3");
+    assertThat(gaps.sentences().get(Fact.DISKS)).singleElement().asString().contains("Kafka 3.3");
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,7 @@ final class GroupReadingsTest {
         IntStream.range(0, 257)
             .boxed()
             .collect(Collectors.toMap(each -> new TopicPartition("orders", each), any -> 7L));
-    readings.reportStatus(offsets, any -> Optional.empty(), false, spans.at(0));
+    readings.reportStatus(offsets, any -> true, any -> Optional.empty(), false, spans.at(0));
 
     assertThat(
             spans.of(
@@ -64,5 +65,25 @@ final class GroupReadingsTest {
                 "names"))
         .hasSize(2)
         .endsWith("258 [orders-256, orders-257] [7, -1] [-1, 0] [worker]");
+  }
+
+  @Test
+  void membersThatCannotBeDescribedHaveNotLeft() {
+    readings.reportMembers(
+        GroupDescription.withoutMembers(
+            "billing", 2, GroupType.CONSUMER, org.apache.kafka.common.GroupState.STABLE),
+        spans.at(0));
+    readings.reportMembers(groupWith("a", 1), spans.at(10));
+
+    assertThat(spans.of("consumer_group.member_change", "change")).isEmpty();
+  }
+
+  @Test
+  void aGroupThatHasMovedToAnExcludedTopicHasNoLagInItsOldOne() {
+    TopicPartition old = new TopicPartition("old", 0);
+    readings.reportStatus(
+        Map.of(old, 7L), old::equals, any -> Optional.empty(), false, spans.at(0));
+
+    assertThat(spans.of("consumer_group.status", "partitions")).isEmpty();
   }
 }

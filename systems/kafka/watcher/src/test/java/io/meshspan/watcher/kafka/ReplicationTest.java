@@ -3,6 +3,7 @@ package io.meshspan.watcher.kafka;
 import static io.meshspan.instrumentation.common.server.SpanReporter.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,19 +14,22 @@ import org.junit.jupiter.api.Test;
 /** One partition on the brokers 1 to 3, which are written as digits. */
 final class ReplicationTest {
   private final RecordedSpans spans = new RecordedSpans();
-  private final Replication replication = new Replication(topic -> 2);
+  private Replication replication = new Replication(topic -> 2, WatcherConfig.DEFAULT_RESTART_TIME);
+  private int observers;
   private String replicas = "123";
   private int second;
 
   private void read(int times, String listed, String answering, String inSync) {
     Partition partition =
         new Partition(
-            new TopicPartition("orders", 0),
-            1,
-            false,
-            inSync.isEmpty() ? -1 : idsOf(inSync).get(0),
-            idsOf(replicas),
-            idsOf(inSync));
+                new TopicPartition("orders", 0),
+                1,
+                false,
+                inSync.isEmpty() ? -1 : idsOf(inSync).get(0),
+                idsOf(replicas),
+                idsOf(inSync),
+                List.of())
+            .withObservers(observers);
     for (int i = 0; i < times; i++, second += 5) {
       replication.report(
           new ClusterMetadata(
@@ -143,5 +147,36 @@ final class ReplicationTest {
     read(10, "1234", "1234", "123");
 
     assertThat(changes()).isEmpty();
+  }
+
+  @Test
+  void aLongerRestartTimeCoversMaintenanceButNotACrash() {
+    replication = new Replication(topic -> 2, Duration.ofMinutes(20));
+    read(1, "123", "123", "123");
+    read(239, "12", "12", "12");
+    assertThat(states()).containsExactly("kafka-3 stopped");
+    read(1, "123", "123", "123");
+    read(1, "123", "12", "123");
+    read(1, "12", "12", "12");
+
+    assertThat(states()).endsWith("kafka-3 missing");
+  }
+
+  @Test
+  void anObserverIsNotOutOfSyncButAFollowerBesideItIs() {
+    observers = 1;
+    read(10, "123", "123", "12");
+    assertThat(changes()).isEmpty();
+    read(10, "123", "123", "13");
+
+    assertThat(changes()).containsExactly("kafka-2 removed active");
+  }
+
+  @Test
+  void aBrokerWithOnlyObserversCanBeMissing() {
+    observers = 1;
+    read(1, "12", "12", "12");
+
+    assertThat(states()).containsExactly("kafka-3 missing");
   }
 }

@@ -129,4 +129,17 @@ final class WatchedLogTest {
       assertThat(log.mayEndWithMarkers(11)).isEqualTo(writes <= 3);
     }
   }
+
+  @Test
+  void anAbortedTailMayBeginBetweenTwoReadings() {
+    write(50, 0);
+    read(50, 0);
+    write(100 + 151, 0);
+    read(150, 0);
+    write(151, 0);
+    IntStream.range(0, 4).forEach(any -> read(150, 0));
+
+    assertThat(log.mayEndWithMarkers(150)).isTrue();
+    assertThat(log.mayEndWithMarkers(20)).as("behind at the first reading").isFalse();
+  }
 }

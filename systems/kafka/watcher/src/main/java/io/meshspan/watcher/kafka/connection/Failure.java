@@ -84,6 +84,10 @@ record Failure(String reason, String advice) {
               "Timeout|Disconnect|NoRouteToHost",
               "no broker answers",
               "check the address and firewalls"),
+          new Rule(
+              "BufferUnderflow|SchemaException",
+              "the answer has malformed data, such as a client's assignment",
+              "upgrade that client"),
           new Rule("Authorization", "a right is missing", "check the ACLs"));
 
   static Failure of(Throwable failure) {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
@@ -46,18 +47,37 @@ record Probe(InetSocketAddress address) {
     boolean usesTls = String.valueOf(settings.get("security.protocol")).matches("(?i).*SSL");
     Map<String, Object> noSasl = new HashMap<>(settings);
     noSasl.put("security.protocol", usesTls ? "SSL" : "PLAINTEXT");
-    var greeting = new ApiVersionsRequest.Builder().build((short) 0);
-    var answer = address.isUnresolved() ? null : send(noSasl, greeting);
+    var answer = address.isUnresolved() ? null : askVersions(noSasl);
     if (!(answer instanceof ApiVersionsResponse versions)) {
       throw new ConnectionException(identify(usesTls));
     } else if (versions.apiVersion(ApiKeys.METADATA.id) == null) {
       throw new ConnectionException("this is a controller's listener; use a broker's");
     }
-    var request = new MetadataRequest.Builder(List.of(), false).build((short) 4);
+    var request =
+        new MetadataRequest.Builder(List.of(), false).build(newestOf(ApiKeys.METADATA, versions));
     if (send(settings, request) instanceof MetadataResponse metadata) {
       return metadata;
     }
     throw new ConnectionException("the listener expects a SASL login; check security.protocol");
+  }
+
+  /** Negotiates as a client does. Some services hang up on a request that is too old. */
+  private AbstractResponse askVersions(Map<String, Object> settings) throws IOException {
+    var answer =
+        send(
+            settings,
+            new ApiVersionsRequest.Builder().build(ApiKeys.API_VERSIONS.latestVersion(false)));
+    return answer instanceof ApiVersionsResponse refusal
+            && refusal.data().errorCode() == Errors.UNSUPPORTED_VERSION.code()
+        ? send(
+            settings,
+            new ApiVersionsRequest.Builder().build(newestOf(ApiKeys.API_VERSIONS, refusal)))
+        : answer;
+  }
+
+  private static short newestOf(ApiKeys key, ApiVersionsResponse versions) {
+    var offered = versions.apiVersion(key.id);
+    return (short) (offered == null ? 0 : Math.min(offered.maxVersion(), key.latestVersion(false)));
   }
 
   /** Returns null if there is no answer, or it is too large for Kafka. */
