@@ -92,16 +92,32 @@ public final class TextFile {
    * NotTextException}. Closing it closes the stream.
    */
   public static Reader open(InputStream bytes) throws IOException {
+    return open(bytes, StrictReader::new);
+  }
+
+  private static Reader open(InputStream bytes, Decoding decoding) throws IOException {
     try {
       InputStream in = new BufferedInputStream(withAvailable(bytes, 0));
       if (head(in).startsWith(GZIP)) {
         // The JDK looks for a further gzip member only if bytes are available at that moment.
         in = new BufferedInputStream(withAvailable(new GzipInput(withAvailable(in, 1)), 0));
       }
-      return new StrictReader(in, charset(head(in)));
+      return decoding.open(in, charset(head(in)));
     } catch (ZipException | EOFException e) {
       throw damagedGzip();
     }
+  }
+
+  /**
+   * Like {@link #open(InputStream)}, but reads invalid bytes as U+FFFD, and keeps a byte order
+   * mark.
+   */
+  public static Reader openRepairing(InputStream bytes) throws IOException {
+    return open(bytes, InputStreamReader::new);
+  }
+
+  private interface Decoding {
+    Reader open(InputStream in, Charset charset) throws IOException;
   }
 
   /** Pipes that are opened by name fail when asked what is available. */

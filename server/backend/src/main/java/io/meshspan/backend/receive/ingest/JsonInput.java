@@ -18,6 +18,7 @@ import io.meshspan.log.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 
 /**
  * A stream of JSON from a request or a file, with limits and plain error messages. Messages never
@@ -78,7 +79,7 @@ public final class JsonInput {
 
   /** Reads a file in any encoding of {@link TextFile}, and closes it. */
   public static void readFile(InputStream file, Handler handler) throws IOException {
-    read(file, "the file", handler);
+    read(TextFile.open(file), "the file", handler);
   }
 
   /** Reads the decompressed body of a request. */
@@ -95,7 +96,7 @@ public final class JsonInput {
           "the body is gzip-compressed; unpack it, or declare it with Content-Encoding: gzip");
     }
     try {
-      read(new ByteArrayInputStream(body), "the body", handler);
+      read(TextFile.openRepairing(new ByteArrayInputStream(body)), "the body", handler);
     } catch (IOException e) {
       throw RejectedMessageException.malformed(
           "the body is not JSON with "
@@ -105,8 +106,8 @@ public final class JsonInput {
     }
   }
 
-  private static void read(InputStream bytes, String source, Handler handler) throws IOException {
-    JsonTextFilter text = new JsonTextFilter(TextFile.open(bytes));
+  private static void read(Reader reader, String source, Handler handler) throws IOException {
+    JsonTextFilter text = new JsonTextFilter(reader);
     try (JsonParser parser = JSON.createParser(text)) {
       try {
         if (parser.nextToken() == null) {

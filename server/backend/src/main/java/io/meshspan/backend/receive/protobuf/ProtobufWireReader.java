@@ -1,6 +1,5 @@
 package io.meshspan.backend.receive.protobuf;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -30,7 +29,6 @@ public final class ProtobufWireReader {
   private static final int GROUP = 3;
   private static final int GROUP_END = 4;
   private static final int MAX_GROUP_DEPTH = 64;
-  private static final long NOT_ASCII = 0x8080_8080_8080_8080L;
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -182,30 +180,11 @@ public final class ProtobufWireReader {
     return text(advance(length), length);
   }
 
-  /** Decodes valid UTF-8. */
-  public String text(int from, int length) throws InvalidProtocolBufferException {
-    if (length == 0) {
-      return "";
-    }
-    if (!isAscii(from, length) && !ByteString.copyFrom(bytes, from, length).isValidUtf8()) {
-      throw new InvalidProtocolBufferException("a string is not UTF-8");
-    }
-    return new String(bytes, from, length, StandardCharsets.UTF_8);
-  }
-
-  private boolean isAscii(int from, int length) {
-    int i = from;
-    for (int last = from + length - Long.BYTES; i <= last; i += Long.BYTES) {
-      if (((long) LONG.get(bytes, i) & NOT_ASCII) != 0) {
-        return false;
-      }
-    }
-    for (; i < from + length; i++) {
-      if (bytes[i] < 0) {
-        return false;
-      }
-    }
-    return true;
+  /**
+   * Replaces bytes that are not UTF-8, as in a truncated value, rather than rejecting the batch.
+   */
+  public String text(int from, int length) {
+    return length == 0 ? "" : new String(bytes, from, length, StandardCharsets.UTF_8);
   }
 
   /** Skips a field that is unknown or has an unexpected type. */

@@ -17,7 +17,6 @@ import io.meshspan.backend.receive.zipkin.ZipkinSpan.Endpoint;
 import io.meshspan.store.model.SpanFragment.Shared;
 import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Decodes a list of Zipkin spans in protobuf, version 2. Unknown fields are ignored.
@@ -71,7 +70,7 @@ public final class ZipkinProtobufDecoder {
         case 2 << 3 | BYTES -> parentId.read();
         case 3 << 3 | BYTES -> id.read();
         case 4 << 3 | VARINT -> span.kind(kind((int) in.varint()));
-        case 5 << 3 | BYTES -> span.name(text(in));
+        case 5 << 3 | BYTES -> span.name(in.text());
         case 6 << 3 | FIXED64 -> timestamp = in.fixed64();
         case 7 << 3 | VARINT -> duration = in.varint();
         case 8 << 3 | BYTES -> local = endpoint(in);
@@ -96,7 +95,7 @@ public final class ZipkinProtobufDecoder {
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
         case 1 << 3 | FIXED64 -> timestamp = in.fixed64();
-        case 2 << 3 | BYTES -> value = text(in);
+        case 2 << 3 | BYTES -> value = in.text();
         default -> in.skip(tag);
       }
     }
@@ -111,8 +110,8 @@ public final class ZipkinProtobufDecoder {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
-        case 1 << 3 | BYTES -> key = text(in);
-        case 2 << 3 | BYTES -> value = text(in);
+        case 1 << 3 | BYTES -> key = in.text();
+        case 2 << 3 | BYTES -> value = in.text();
         default -> in.skip(tag);
       }
     }
@@ -128,7 +127,7 @@ public final class ZipkinProtobufDecoder {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
-        case 1 << 3 | BYTES -> service = text(in);
+        case 1 << 3 | BYTES -> service = in.text();
         case 2 << 3 | BYTES -> ipv4 = Endpoint.addressOf(in.copy());
         case 3 << 3 | BYTES -> ipv6 = Endpoint.addressOf(in.copy());
         case 4 << 3 | VARINT -> port = (int) in.varint();
@@ -137,11 +136,6 @@ public final class ZipkinProtobufDecoder {
     }
     in.leave(outer);
     return new Endpoint(service, ipv6.isEmpty() ? ipv4 : ipv6, port);
-  }
-
-  /** Replaces bytes that are not UTF-8, as in a truncated tag, rather than rejecting the batch. */
-  private static String text(ProtobufWireReader in) throws InvalidProtocolBufferException {
-    return new String(in.copy(), StandardCharsets.UTF_8);
   }
 
   private static SpanKind kind(int number) {
