@@ -58,8 +58,9 @@ public final class SilenceCommand implements Runnable {
   /** For example {@code 5f0c2a91 subject node-3, until 14:05:00: new disk}. */
   private static String describe(JsonNode silence) {
     String comment = silence.path("comment").asText();
+    String author = silence.path("createdBy").asText();
     return Printable.line(
-        "%s  %s, until %s%s"
+        "%s  %s, until %s%s%s"
             .formatted(
                 silence.path("id").asText(),
                 Stream.of("kind", "subject", "mesh")
@@ -67,6 +68,7 @@ public final class SilenceCommand implements Runnable {
                     .map(field -> field + " " + silence.path(field).asText())
                     .collect(Collectors.joining(", ")),
                 FindingText.time(silence.path("until"), Clock.system(ZoneId.systemDefault())),
+                author.isEmpty() ? "" : ", set by " + author,
                 comment.isEmpty() ? "" : ": " + comment));
   }
 

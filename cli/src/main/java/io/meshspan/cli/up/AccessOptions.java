@@ -6,6 +6,7 @@ import io.meshspan.backend.access.AccessException;
 import io.meshspan.backend.access.AccessTokens;
 import io.meshspan.backend.access.CertificateFiles;
 import io.meshspan.backend.access.Right;
+import io.meshspan.backend.http.BasePath;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -84,6 +86,15 @@ final class AccessOptions {
       description = "Allows --listen beyond loopback without a token and in clear text.")
   private boolean insecure;
 
+  @Option(
+      names = "--base-path",
+      paramLabel = "PATH",
+      description =
+          "Serves the web UI and its APIs under this prefix, such as /tracing. A proxy may strip it or not.")
+  private String basePath = "";
+
+  @Mixin private SignOnOptions signOn;
+
   AccessOptions() {}
 
   Access access() {
@@ -93,7 +104,9 @@ final class AccessOptions {
           tokens(),
           certificate(),
           hostNames(),
-          insecure ? Unprotected.ACCEPTED : Unprotected.REFUSED);
+          insecure ? Unprotected.ACCEPTED : Unprotected.REFUSED,
+          signOn.signOn(),
+          basePath());
     } catch (AccessException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }
@@ -105,6 +118,14 @@ final class AccessOptions {
     Optional.ofNullable(readTokenFile).ifPresent(file -> files.put(Right.READ, file));
     Optional.ofNullable(tokenFile).ifPresent(file -> files.put(Right.ALL, file));
     return files.isEmpty() ? Optional.empty() : Optional.of(AccessTokens.read(files));
+  }
+
+  private BasePath basePath() {
+    try {
+      return new BasePath(basePath);
+    } catch (IllegalArgumentException e) {
+      throw new AccessException("--base-path: " + e.getMessage(), e);
+    }
   }
 
   private InetAddress address() {

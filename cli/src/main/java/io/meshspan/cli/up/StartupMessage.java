@@ -22,7 +22,7 @@ final class StartupMessage {
   void print(Backend backend) {
     Ports ports = backend.ports();
     out.printf("Meshspan %s is running.%n%n", Backend.version());
-    out.printf("  Web UI      %s%n", access.url(ports.query()));
+    out.printf("  Web UI      %s%n", access.pageUrl(ports.query()));
     out.printf("  OTLP gRPC   %s%n", access.url(ports.otlpGrpc()));
     out.printf("  OTLP HTTP   %s%n", access.url(ports.otlpHttp()));
     out.printf("  Zipkin      %s/api/v2/spans%n", access.url(ports.zipkin()));
@@ -71,8 +71,10 @@ final class StartupMessage {
 
   private void printTokens(AccessTokens tokens) {
     out.printf(
-        "Every request must carry a token (authorization: Bearer TOKEN); the web UI asks for one"
-            + " once.%n");
+        access.signOn().isPresent()
+            ? "People sign in through the proxy. Every other request must carry a token (authorization: Bearer TOKEN).%n"
+            : "Every request must carry a token (authorization: Bearer TOKEN); the web UI asks for one"
+                + " once.%n");
     for (Right right : Right.values()) {
       int count = tokens.count(right);
       out.printf(

@@ -142,7 +142,7 @@ final class WatchKafkaCommand implements Callable<Integer> {
     try {
       Backend backend = Backend.start(isOnce ? config : config.withStoreLimits(limits));
       stops.push(backend::close);
-      URI page = URI.create(config.access().url(backend.queryPort()));
+      URI page = URI.create(config.access().pageUrl(backend.queryPort()));
       URI otlp = URI.create(config.access().url(backend.otlpHttpPort()));
       return new Destination(spec, otlp, Optional.of(page));
     } catch (PortInUseException e) {

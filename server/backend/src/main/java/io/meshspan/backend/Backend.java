@@ -7,6 +7,7 @@ import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessException;
 import io.meshspan.backend.access.AccessTokens;
 import io.meshspan.backend.access.AllowedRoutes;
+import io.meshspan.backend.access.SignOn;
 import io.meshspan.backend.api.findings.FindingsApi;
 import io.meshspan.backend.api.findings.TimelineApi;
 import io.meshspan.backend.api.health.HealthService;
@@ -15,6 +16,7 @@ import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.mcp.McpApi;
 import io.meshspan.backend.api.meshspan.LintApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
+import io.meshspan.backend.api.meshspan.UserApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
 import io.meshspan.backend.diagnosis.BackendDiagnosis;
@@ -249,7 +251,7 @@ public final class Backend implements AutoCloseable {
   }
 
   private URI page(BackendConfig config) {
-    return URI.create(config.access().url(queryPort()));
+    return URI.create(config.access().pageUrl(queryPort()));
   }
 
   private void startReload(String name, Runnable reload, Duration interval) {
@@ -311,6 +313,7 @@ public final class Backend implements AutoCloseable {
         .mount(server);
     findings.mount(server);
     new LintApi(lint).mount(server);
+    UserApi.mount(server, config.access().signOn().flatMap(SignOn::logoutUrl));
     new TimelineApi(diagnosis.source(), queries, clock).mount(server);
     new McpApi(
             queries,
@@ -324,8 +327,9 @@ public final class Backend implements AutoCloseable {
         .mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
-    server.serviceUnder("/", PageService.create(traceLink, logsLinks));
+    server.serviceUnder("/", PageService.create(config.access().basePath(), traceLink, logsLinks));
     server.accessLogWriter(metrics.queryLatency("query"), false);
+    config.access().basePath().copyRoutes(server);
   }
 
   private void mountMetrics(ServerBuilder server) {

@@ -29,6 +29,9 @@ final class GuardedServer {
   /** For queries, which have small requests or none. */
   private static final int MAX_QUERY_BYTES = 64 << 10;
 
+  /** A JWT with many groups, and a proxy's cookies, exceed the usual 8 KiB. */
+  private static final int MAX_SIGN_ON_HEADER_BYTES = 64 << 10;
+
   private GuardedServer() {}
 
   static Server build(Access access, Guard guard, ServerSpec spec, BlockingTaskExecutor threads) {
@@ -55,6 +58,11 @@ final class GuardedServer {
         .ifPresentOrElse(
             builder::tlsProvider,
             () -> builder.childChannelPipelineCustomizer(H2cUpgradeRemover::addTo));
+    if (access.signOn().isPresent()) {
+      builder
+          .http1MaxHeaderSize(MAX_SIGN_ON_HEADER_BYTES)
+          .http2MaxHeaderListSize(MAX_SIGN_ON_HEADER_BYTES);
+    }
     spec.mount().accept(builder);
     builder.decorator(
         (delegate, context, request) -> {

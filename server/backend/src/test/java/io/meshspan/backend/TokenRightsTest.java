@@ -16,12 +16,16 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServiceConfig;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AllowedRoutes;
+import io.meshspan.backend.access.ProxyHeaders;
 import io.meshspan.backend.access.Right;
+import io.meshspan.backend.access.TestIssuer;
 import io.meshspan.backend.access.TokenAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -129,6 +133,90 @@ final class TokenRightsTest {
   }
 
   @Test
+  void aJwtHasTheRightsOfItsGroupsOnTheWebUisPortAndAnInvalidOneHasNone(@TempDir Path folder)
+      throws Exception {
+    TestIssuer issuer = new TestIssuer("1");
+    Map<String, String> invalid = issuer.invalid();
+    List<String> valid =
+        List.of(
+            issuer.sign(TestIssuer.claims("sales")),
+            issuer.sign(TestIssuer.claims("dev")),
+            issuer.sign(TestIssuer.claims("sre")));
+    try (Backend own =
+        Backend.start(
+            BackendConfig.onFreePorts()
+                .withAccess(TestIssuer.access(issuer.verifier(folder), folder)))) {
+      for (Call call : guardedCalls(own)) {
+        invalid.forEach(
+            (why, jwt) ->
+                assertThat(call.outcome("authorization", "Bearer " + jwt))
+                    .as("%s: %s", call, why)
+                    .isEqualTo("401"));
+        List<String> onPage = List.of("403", CHANGES.contains(call.request()) ? "403" : "ok", "ok");
+        assertThat(valid)
+            .map(jwt -> call.outcome("authorization", "Bearer " + jwt))
+            .as("%s", call)
+            .isEqualTo(call.port() == own.queryPort() ? onPage : List.of("401", "401", "401"));
+        assertThat(call.outcome("authorization", "Bearer " + FULL)).as("%s", call).isEqualTo("ok");
+      }
+    }
+  }
+
+  @Test
+  void aHeaderThatDoesNotComeFromTheProxyIsRefusedOnEveryRoute(@TempDir Path folder)
+      throws Exception {
+    var verifier = new ProxyHeaders(List.of("192.0.2.0/24"), "x-user", Optional.of("x-groups"));
+    try (Backend own =
+        Backend.start(
+            BackendConfig.onFreePorts().withAccess(TestIssuer.access(verifier, folder)))) {
+      assertThat(guardedCalls(own))
+          .allMatch(
+              call ->
+                  call.outcome(
+                          "x-user",
+                          "forger",
+                          "x-groups",
+                          "sre",
+                          "x-forwarded-for",
+                          "192.0.2.7",
+                          "forwarded",
+                          "for=192.0.2.7")
+                      .equals("401"));
+    }
+  }
+
+  /** The request is its method and pattern, without the base path. */
+  private record Call(int port, HttpMethod method, String path, String request) {
+    String outcome(String... namesAndValues) {
+      var all = headers(method, path, NONE).toBuilder();
+      for (int i = 0; i < namesAndValues.length; i += 2) {
+        all.add(namesAndValues[i], namesAndValues[i + 1]);
+      }
+      ResponseHeaders response = send(port, all.build());
+      return isGrpc(path) ? grpcOutcome(response) : httpOutcome(response);
+    }
+  }
+
+  private static List<Call> guardedCalls(Backend of) {
+    List<Call> calls = new ArrayList<>();
+    for (Server server : of.servers()) {
+      int port = server.activeLocalPort();
+      for (ServiceConfig service : server.serviceConfigs()) {
+        Route route = service.route();
+        String pattern = route.patternString().replace("/tracing", "");
+        if (!HEALTH_CHECKS.contains(pattern)) {
+          methodsOf(port, route)
+              .forEach(
+                  method ->
+                      calls.add(new Call(port, method, pathOf(route), method + " " + pattern)));
+        }
+      }
+    }
+    assertThat(calls).hasSizeGreaterThan(150).anyMatch(each -> each.path().equals("/tracing/mcp"));
+    return calls;
+  }
+
+  @Test
   void aNewRouteIsClosedToSendersAndReaders() {
     try (Listeners listeners = new Listeners(access, false)) {
       for (AllowedRoutes routes : List.of(AllowedRoutes.SPANS, AllowedRoutes.QUERIES)) {
@@ -204,7 +292,11 @@ final class TokenRightsTest {
 
   /** Does not wait for the body, since a stream has no end. */
   private static ResponseHeaders send(int port, HttpMethod method, String path, String token) {
-    SplitHttpResponse response = client(port).execute(headers(method, path, token)).split();
+    return send(port, headers(method, path, token));
+  }
+
+  private static ResponseHeaders send(int port, RequestHeaders headers) {
+    SplitHttpResponse response = client(port).execute(headers).split();
     var unused = response.body().subscribe();
     return response.headers().join();
   }
@@ -217,7 +309,7 @@ final class TokenRightsTest {
   }
 
   private static boolean isGrpc(String path) {
-    return path.matches("/\\w+\\.[\\w.]+/.*");
+    return path.matches("(/tracing)?/\\w+\\.[\\w.]+/.*");
   }
 
   private static WebClient client(int port) {

@@ -2,6 +2,7 @@ package io.meshspan.backend.access;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.backend.http.BasePath;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,13 +19,17 @@ import java.util.Set;
  * @param hostNames in lower case, allowed in the {@code Host} header beside {@code localhost} and
  *     addresses; not checked when there is a token
  * @param unprotected whether other machines may connect without token and TLS
+ * @param signOn how people are identified, beside tokens
+ * @param basePath of the web UI and its APIs
  */
 public record Access(
     InetAddress address,
     Optional<AccessTokens> tokens,
     Optional<CertificateFiles> certificate,
     Set<String> hostNames,
-    Unprotected unprotected) {
+    Unprotected unprotected,
+    Optional<SignOn> signOn,
+    BasePath basePath) {
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
   /**
@@ -35,6 +40,10 @@ public record Access(
     requireNonNull(tokens, "tokens");
     requireNonNull(certificate, "certificate");
     hostNames = Set.copyOf(hostNames);
+    if (signOn.isPresent() && tokens.isEmpty()) {
+      throw new AccessException(
+          "single sign-on covers only the web UI's port: add --send-token-file FILE, so that the other ports need a token");
+    }
     if (!address.isLoopbackAddress()
         && tokens.isEmpty()
         && certificate.isEmpty()
@@ -46,6 +55,16 @@ public record Access(
               + " --tls-key FILE, or --insecure to let everyone who can connect read and send"
               + " spans");
     }
+  }
+
+  /** Access without sign-on, at the root path. */
+  public Access(
+      InetAddress address,
+      Optional<AccessTokens> tokens,
+      Optional<CertificateFiles> certificate,
+      Set<String> hostNames,
+      Unprotected unprotected) {
+    this(address, tokens, certificate, hostNames, unprotected, Optional.empty(), BasePath.ROOT);
   }
 
   /** Consent to listen on a network without protection. */
@@ -82,6 +101,11 @@ public record Access(
   /** The URL of a port, as a client on this machine writes it. */
   public String url(int port) {
     return scheme() + "://" + host() + ":" + port;
+  }
+
+  /** The URL of the web UI on a port, without a trailing slash. */
+  public String pageUrl(int port) {
+    return url(port) + basePath.prefix();
   }
 
   /** The host of {@link #url}. */

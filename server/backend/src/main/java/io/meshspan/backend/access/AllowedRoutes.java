@@ -2,6 +2,7 @@ package io.meshspan.backend.access;
 
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.server.Route;
+import io.meshspan.backend.http.BasePath;
 import java.util.Set;
 
 /**
@@ -88,6 +89,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
               "/api/meshspan/topic",
               "/api/meshspan/topics",
               "/api/meshspan/traces/:id",
+              "/api/meshspan/user",
               "/api/meshspan/verdict",
               "/api/metrics/calls",
               "/api/metrics/errors",
@@ -180,6 +182,11 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
           "timeline",
           "trace_topology",
           "traceql_help");
+
+  /** These routes, and their copies under a base path. */
+  AllowedRoutes alsoUnder(BasePath base) {
+    return new AllowedRoutes(right, base.withCopies(get), base.withCopies(post));
+  }
 
   Right rightFor(HttpMethod method, Route route) {
     Set<String> listed =

@@ -13,6 +13,8 @@ import java.util.concurrent.Future;
 public final class Authorizer {
   private static final AttributeKey<Boolean> RESTRICTED =
       AttributeKey.valueOf(Authorizer.class, "restricted");
+  private static final AttributeKey<SignedInUser> USER =
+      AttributeKey.valueOf(Authorizer.class, "user");
 
   private final AccessTokens tokens;
   private final AllowedRoutes routes;
@@ -22,9 +24,19 @@ public final class Authorizer {
     this.routes = routes;
   }
 
-  /** Whether the request's token lacks {@link Right#ALL}. False on a backend without tokens. */
+  /** Whether the request lacks {@link Right#ALL}. False on a backend without tokens. */
   public static boolean isRestricted(ServiceRequestContext context) {
     return Boolean.TRUE.equals(context.attr(RESTRICTED));
+  }
+
+  /** The name of the person who has signed in; empty for a token. */
+  public static Optional<String> userOf(ServiceRequestContext context) {
+    return Optional.ofNullable(context.attr(USER)).map(SignedInUser::name);
+  }
+
+  static void signIn(ServiceRequestContext context, SignedInUser user, Right right) {
+    context.setAttr(USER, user);
+    context.setAttr(RESTRICTED, right != Right.ALL);
   }
 
   /**

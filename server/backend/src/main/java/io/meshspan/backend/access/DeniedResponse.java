@@ -35,7 +35,7 @@ final class DeniedResponse {
             HttpData.ofUtf8(message + "\n"));
   }
 
-  private static HttpResponse unauthenticated(HttpRequest request, String message) {
+  static HttpResponse unauthenticated(HttpRequest request, String message) {
     return isGrpc(request)
         ? GrpcResponse.status(GrpcStatusCode.UNAUTHENTICATED, message)
         : HttpResponse.of(

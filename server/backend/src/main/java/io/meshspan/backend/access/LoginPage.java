@@ -45,6 +45,8 @@ final class LoginPage {
 
   enum Attempt {
     FIRST("This backend asks for its token."),
+    WITHOUT_IDENTITY(
+        "This request has no identity from the sign-on proxy. Open the proxy's address, or enter a token."),
     AFTER_WRONG_TOKEN(
         "Wrong token. Enter one from the backend's --read-token-file or --token-file."),
     AFTER_SENDING_TOKEN(

@@ -12,6 +12,7 @@ import com.linecorp.armeria.common.QueryParams;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.access.LoginPage.Attempt;
+import io.meshspan.backend.http.BasePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,12 +32,16 @@ final class PageLoginFilter implements Guard.Check {
   private final Authorizer authorizer;
   private final BearerTokenFilter bearer;
   private final boolean usesTls;
+  private final BasePath base;
+  private final Attempt firstAttempt;
 
-  PageLoginFilter(AccessTokens tokens, AllowedRoutes routes, boolean usesTls) {
-    this.tokens = tokens;
+  PageLoginFilter(Access access, AllowedRoutes routes) {
+    this.tokens = access.tokens().orElseThrow();
     this.authorizer = new Authorizer(tokens, routes);
     this.bearer = new BearerTokenFilter(tokens, routes);
-    this.usesTls = usesTls;
+    this.usesTls = access.certificate().isPresent();
+    this.base = access.basePath();
+    this.firstAttempt = access.signOn().isPresent() ? Attempt.WITHOUT_IDENTITY : Attempt.FIRST;
   }
 
   @Override
@@ -47,14 +52,15 @@ final class PageLoginFilter implements Guard.Check {
     List<AccessToken> sessions = sessions(context, request);
     Optional<AccessToken> session = sessions.stream().filter(tokens::isValid).findFirst();
     if (session.isPresent()) {
-      return authorizer.authorize(context, session.get(), "Open " + LOGIN_PATH + " and enter");
+      return authorizer.authorize(
+          context, session.get(), "Open " + base.prefix() + LOGIN_PATH + " and enter");
     }
     if (isSubmittedForm(request)) {
       return Optional.of(
           HttpResponse.of(request.aggregate().thenApply(form -> logIn(context, form))));
     }
     if (isBrowser(request)) {
-      return Optional.of(LoginPage.response(Attempt.FIRST));
+      return Optional.of(LoginPage.response(firstAttempt));
     }
     return Optional.of(
         sessions.isEmpty()
@@ -62,8 +68,8 @@ final class PageLoginFilter implements Guard.Check {
             : DeniedResponse.endedSession(request));
   }
 
-  private static List<AccessToken> sessions(ServiceRequestContext context, HttpRequest request) {
-    if (context.path().equals(LOGIN_PATH) || !acceptsCookie(context, request)) {
+  private List<AccessToken> sessions(ServiceRequestContext context, HttpRequest request) {
+    if (base.strip(context.path()).equals(LOGIN_PATH) || !acceptsCookie(context, request)) {
       return List.of();
     }
     return request.headers().cookies().stream()
@@ -73,18 +79,19 @@ final class PageLoginFilter implements Guard.Check {
   }
 
   // The cookie does not authorize all writes: browsers also send it with forms from other ports.
-  private static boolean acceptsCookie(ServiceRequestContext context, HttpRequest request) {
-    boolean isFile = context.path().startsWith("/api/meshspan/file/"); // posted, but not stored
+  private boolean acceptsCookie(ServiceRequestContext context, HttpRequest request) {
+    boolean isFile =
+        base.strip(context.path()).startsWith("/api/meshspan/file/"); // posted, but not stored
     boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
     return isRead || isFile || isControl(context, request);
   }
 
   // A page of another origin can send neither JSON nor DELETE: that needs a preflight.
-  private static boolean isControl(ServiceRequestContext context, HttpRequest request) {
+  private boolean isControl(ServiceRequestContext context, HttpRequest request) {
     if (request.method() == HttpMethod.DELETE) {
-      return context.path().startsWith("/api/meshspan/silences/");
+      return base.strip(context.path()).startsWith("/api/meshspan/silences/");
     }
-    return POSTED_CONTROLS.contains(context.path())
+    return POSTED_CONTROLS.contains(base.strip(context.path()))
         && request.contentType() != null
         && request.contentType().is(MediaType.JSON);
   }
@@ -114,12 +121,14 @@ final class PageLoginFilter implements Guard.Check {
     if (!tokens.allows(token.get(), Right.READ)) {
       return LoginPage.response(Attempt.AFTER_SENDING_TOKEN);
     }
-    String target = context.path().equals(LOGIN_PATH) ? "/" : localPath(form.path());
+    String path = base.strip(context.path());
+    String query = context.query() == null ? "" : "?" + context.query();
+    String target = base.prefix() + (path.equals(LOGIN_PATH) ? "/" : localPath(path + query));
     Cookie cookie =
         Cookie.secureBuilder(cookieName(context), AccessToken.session(candidate))
             .secure(usesTls)
             .sameSite("Strict")
-            .path("/")
+            .path(base.prefix().isEmpty() ? "/" : base.prefix())
             .build();
     return HttpResponse.of(
         ResponseHeaders.builder(HttpStatus.SEE_OTHER)

@@ -34,8 +34,14 @@ public record AlertingConfig(
         Optional.empty());
   }
 
-  /** The URL at which others open the web UI, without a trailing slash. */
+  /**
+   * The URL at which others open the web UI, without a trailing slash. One without a path gets the
+   * base path.
+   */
   public String pageUrl(URI own) {
-    return externalUrl.orElse(own).toString().replaceAll("/+$", "");
+    URI url = externalUrl.orElse(own);
+    return (url.getPath().length() > 1 ? url : url.resolve(own.getPath()))
+        .toString()
+        .replaceAll("/+$", "");
   }
 }

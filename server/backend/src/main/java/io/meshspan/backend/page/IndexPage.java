@@ -1,17 +1,19 @@
 package io.meshspan.backend.page;
 
+import io.meshspan.backend.http.BasePath;
 import io.meshspan.backend.http.ContentSecurityPolicy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What the backend adds to the index page: the import map and the URL templates. */
-record IndexPage(String importMap, Optional<TraceLink> link, List<LogsLink> logs) {
+/** What the backend adds to the index page: the base path, the import map and the URL templates. */
+record IndexPage(BasePath base, String importMap, Optional<TraceLink> link, List<LogsLink> logs) {
   private static final String PLACEHOLDER = "{import-map}";
   private static final String TRACE_LINK = "{trace-link}";
 
   String html(String template) {
     return template
+        .replace("{base-path}", base.prefix())
         .replace(PLACEHOLDER, importMap)
         .replace(TRACE_LINK, escaped(link.map(TraceLink::template).orElse("")))
         .replace(

@@ -1,5 +1,6 @@
 package io.meshspan.backend.page;
 
+import io.meshspan.backend.http.BasePath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -50,10 +51,11 @@ record Libraries(Map<String, String> versions) {
   }
 
   /** Maps import names to paths with the version, which browsers can cache. */
-  String importMap() {
+  String importMap(BasePath base) {
     StringJoiner map = new StringJoiner(",", "{\"imports\":{", "}}");
     for (Module module : Module.values()) {
-      String folder = "/lib/" + module.webJar + "/" + versions.get(module.webJar) + "/";
+      String folder =
+          base.prefix() + "/lib/" + module.webJar + "/" + versions.get(module.webJar) + "/";
       map.add("\"" + module.imported + "\":\"" + folder + module.main + "\"");
       map.add("\"" + module.imported + "/\":\"" + folder + "\"");
     }

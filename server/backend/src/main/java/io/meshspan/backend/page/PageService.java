@@ -12,6 +12,7 @@ import com.linecorp.armeria.common.ServerCacheControl;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.file.HttpFile;
+import io.meshspan.backend.http.BasePath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * Server.builder()
  *     .service("/api/meshspan/...", ...)
- *     .serviceUnder("/", PageService.create(Optional.empty(), List.of()))
+ *     .serviceUnder("/", PageService.create(BasePath.ROOT, Optional.empty(), List.of()))
  *     .build();
  * }</pre>
  *
@@ -71,15 +72,15 @@ public final class PageService implements HttpService {
    *
    * @throws IllegalStateException when a WebJar is missing on the class path
    */
-  public static HttpService create(Optional<TraceLink> link, List<LogsLink> logs) {
+  public static HttpService create(BasePath base, Optional<TraceLink> link, List<LogsLink> logs) {
     Libraries libraries = Libraries.onClassPath();
-    return new PageService(libraries, new IndexPage(libraries.importMap(), link, logs));
+    return new PageService(libraries, new IndexPage(base, libraries.importMap(base), link, logs));
   }
 
   @Override
   public HttpResponse serve(ServiceRequestContext ctx, HttpRequest request) throws Exception {
     Optional<String> resource =
-        resourceAt(ctx.path(), request.headers())
+        resourceAt(index.base().strip(ctx.path()), request.headers())
             .filter(name -> files.containsKey(name) || loader.getResource(name) != null);
     if (resource.isEmpty()) {
       return HttpResponse.of(

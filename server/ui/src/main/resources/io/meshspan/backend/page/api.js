@@ -58,6 +58,10 @@ export async function textOf(path, signal, options) {
   const body = await response.text();
   if (response.ok) return body;
   const text = visible(body).slice(0, 400);
+  // A proxy answers with its own page, or with a redirect to the identity provider.
+  if (response.type === 'opaqueredirect' || (response.status === 401 && !response.headers.get('www-authenticate')?.includes('meshspan'))) {
+    throw new ApiError('Your session has ended', 'Reload the page to sign in again.', 'rejected');
+  }
   if (response.status === 404) throw new ApiError('Not found', text, 'missing');
   if (response.status === 503 && response.headers.has('meshspan-warning')) throw new ApiError('A shard is missing', text, 'unavailable');
   if (response.status >= 500) throw new ApiError('The backend failed to respond', text || `HTTP ${response.status}`, 'unavailable');

@@ -3,7 +3,7 @@ import {LitElement, html} from 'lit';
 import {keyed} from 'lit/directives/keyed.js';
 import * as api from './api.js';
 import {VIEWS, entryOf, viewAt} from './views.js';
-import {normalize, readState} from './model/route.js';
+import {normalize, pathTo, readState, withoutBase} from './model/route.js';
 import {keepScope} from './model/time-range.js';
 import {isUtc, useUtc} from './model/time.js';
 import {base} from './parts/base.js';
@@ -57,8 +57,8 @@ class MeshspanApp extends LitElement {
   }
 
   readUrl() {
-    const url = withZone(normalize(new URL(location.href)));
-    if (url.pathname !== location.pathname || url.searchParams.has('tz') !== new URL(location.href).searchParams.has('tz')) history.replaceState(null, '', url);
+    const url = withZone(normalize(withoutBase(location.href)));
+    if (pathTo(url.pathname) !== location.pathname || url.searchParams.has('tz') !== new URL(location.href).searchParams.has('tz')) history.replaceState(null, '', url.origin + pathTo(url.pathname) + url.search + url.hash);
     const view = viewAt(url.pathname);
     if (url.pathname !== this.url.pathname) document.title = `${view?.title ?? 'Page not found'} · Meshspan`;
     const isOther = view !== this.view;
@@ -96,10 +96,10 @@ class MeshspanApp extends LitElement {
   followLink(event) {
     if (event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return;
     const link = event.composedPath().find(node => node instanceof Element && node.matches('a[href]:not([target])'));
-    const url = link instanceof Element && new URL(link.getAttribute('href') ?? '', location.href);
+    const url = link instanceof Element && withoutBase(link.getAttribute('href') ?? '');
     if (!url || url.origin !== location.origin || !viewAt(normalize(url).pathname)) return;
     event.preventDefault();
-    this.goTo({path: url.pathname + url.search});
+    this.goTo({path: pathTo(url.pathname) + url.search});
   }
 
   switchZone() {
@@ -128,7 +128,7 @@ class MeshspanApp extends LitElement {
       <app-header .view=${this.view} .state=${readState(this.url, {})} @switch-zone=${this.switchZone} @show-help=${this.help}></app-header>
       <store-warnings></store-warnings>
       <main>${this.view ? this.modules.render('Loading', () => keyed(isUtc(), this.content))
-        : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href="/">Go to the overview</a></page-state>`}</main>
+        : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href=${pathTo('/')}>Go to the overview</a></page-state>`}</main>
       <shortcut-help></shortcut-help>`;
   }
 }

@@ -2,6 +2,7 @@
 // The views of the page. To add one, add a line here and its module, which exports `view`: what to render for a URL.
 // `readState` gives the parameters of the URL with the time range and the mesh that all views share;
 // `Loader` loads, aborts, shows errors and retries; `Shortcuts` adds keys and their help.
+import {pathTo} from './model/route.js';
 
 /**
  * @typedef {object} View
@@ -40,7 +41,7 @@ export const VIEWS = Object.freeze([
 ]);
 
 /** The path that the navigation leads to. @param {View} view */
-export const entryOf = view => view.path.replace(':id', '');
+export const entryOf = view => pathTo(view.path.replace(':id', ''));
 
 /** @param {string} path @returns {View | undefined} */
 export function viewAt(path) {

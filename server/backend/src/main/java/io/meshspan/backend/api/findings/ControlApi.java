@@ -3,6 +3,7 @@ package io.meshspan.backend.api.findings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.linecorp.armeria.server.ServerBuilder;
+import io.meshspan.backend.access.Authorizer;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.NotFoundException;
@@ -80,7 +81,14 @@ final class ControlApi {
     Instant until = end(fields.get("until"), fields.get("for"));
     try {
       FindingMatcher matcher = new FindingMatcher(kind, fields.get("subject"), mesh);
-      return FindingsApi.body(silences.add(matcher, until, fields.get("comment")).toJson());
+      return FindingsApi.body(
+          silences
+              .add(
+                  matcher,
+                  until,
+                  fields.get("comment"),
+                  Authorizer.userOf(request.context()).orElse(""))
+              .toJson());
     } catch (IllegalArgumentException e) {
       throw new InvalidParameterException(e.getMessage());
     }

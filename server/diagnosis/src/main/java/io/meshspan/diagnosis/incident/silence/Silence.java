@@ -5,9 +5,18 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 
-/** Mutes the findings that its matcher selects, until a time. */
+/**
+ * Mutes the findings that its matcher selects, until a time.
+ *
+ * @param createdBy the person who had signed in; "" for a token
+ */
 public record Silence(
-    String id, FindingMatcher matcher, Instant until, String comment, Instant createdAt) {
+    String id,
+    FindingMatcher matcher,
+    Instant until,
+    String comment,
+    Instant createdAt,
+    String createdBy) {
   /** The form of the API and of the file. Times are in RFC 3339. */
   public ObjectNode toJson() {
     return JsonNodeFactory.instance
@@ -18,7 +27,8 @@ public record Silence(
         .put("mesh", matcher.mesh())
         .put("until", until.toString())
         .put("comment", comment)
-        .put("createdAt", createdAt.toString());
+        .put("createdAt", createdAt.toString())
+        .put("createdBy", createdBy);
   }
 
   /**
@@ -36,6 +46,7 @@ public record Silence(
             json.required("mesh").asText()),
         Instant.parse(json.required("until").asText()),
         json.required("comment").asText(),
-        Instant.parse(json.required("createdAt").asText()));
+        Instant.parse(json.required("createdAt").asText()),
+        json.path("createdBy").asText());
   }
 }

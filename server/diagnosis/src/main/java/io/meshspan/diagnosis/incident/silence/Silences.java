@@ -75,12 +75,18 @@ public final class Silences {
     return json;
   }
 
+  /** Adds a silence of nobody in particular. */
+  public Silence add(FindingMatcher matcher, Instant until, String comment) {
+    return add(matcher, until, comment, "");
+  }
+
   /**
    * Adds a silence that begins now.
    *
    * @throws IllegalArgumentException with a message for the user
    */
-  public synchronized Silence add(FindingMatcher matcher, Instant until, String comment) {
+  public synchronized Silence add(
+      FindingMatcher matcher, Instant until, String comment, String createdBy) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     if (!until.isAfter(now)) {
       throw new IllegalArgumentException(
@@ -98,7 +104,7 @@ public final class Silences {
       throw new IllegalArgumentException(
           "there are " + MAX_SILENCES + " silences; remove some, or use * in a subject");
     }
-    Silence silence = new Silence(newId(), matcher, until, comment, now);
+    Silence silence = new Silence(newId(), matcher, until, comment, now, createdBy);
     store.add(silence);
     return silence;
   }

@@ -10,6 +10,7 @@ import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
 import {groupState, topicLinks} from './consumer-tables.js';
 import {load, panels} from './lag-panels.js';
+import {pathTo} from '../model/route.js';
 
 /**
  * @typedef {import('../model/consumers.js').Cluster} Cluster
@@ -47,7 +48,7 @@ const PAGE = {
     html`<page-state
       heading="No such group"
       .text=${name ? `The group "${name}" was not reported in this time range.` : 'The address names no group.'}
-      ><a href="/consumers">All groups</a></page-state
+      ><a href=${pathTo('/consumers')}>All groups</a></page-state
     >`,
 };
 

@@ -2,6 +2,7 @@
 // Where requests spend their time and fail, while their services have no baseline yet.
 import {html} from 'lit';
 import {sentence} from '../parts/sentence.js';
+import {pathTo} from '../model/route.js';
 
 /** @param {import('./coverage.js').Coverage} coverage */
 export function entryPoints({entryPoints: entries, meshes}) {
@@ -13,7 +14,7 @@ export function entryPoints({entryPoints: entries, meshes}) {
         html`<div>
           <p>
             <strong>${meshes.length > 1 ? `In ${mesh}: ` : ''}${sentence(first)}</strong>
-            <a class="service" href="/trace/${trace}">Open a trace</a>
+            <a class="service" href=${pathTo(`/trace/${trace}`)}>Open a trace</a>
           </p>
           ${details.map(each => html`<p>${sentence(each)}</p>`)}
         </div>`,

@@ -61,7 +61,9 @@ export function answerPanel({cause, consequences}, producerImpact, fullView) {
         [
           ...subjectLinks([cause, ...consequences]),
           ...flameGraphLinks([cause, ...consequences]),
-          FAMILY_PAGES.test(fullView) ? html`<a class="full" href=${fullView}>All charts</a>` : '',
+          FAMILY_PAGES.test(fullView.slice(pathTo('').length))
+            ? html`<a class="full" href=${fullView}>All charts</a>`
+            : '',
           html`<a href=${pathTo('/traces', {...rangeAround(cause, 60_000), sort: 'duration'})}>Slowest traces</a>`,
         ],
         'links',

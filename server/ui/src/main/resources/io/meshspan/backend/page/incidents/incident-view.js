@@ -8,7 +8,7 @@ import {withAffectedGroup} from '../model/consumers.js';
 import {lastedOf, namedSubjects, overlap, titleOf} from '../model/incidents.js';
 import {localName, namedMesh} from '../model/meshes.js';
 import {GONE, pictureOf} from '../model/protocols.js';
-import {lastSegment} from '../model/route.js';
+import {lastSegment, pathTo} from '../model/route.js';
 import {ALWAYS} from '../model/time-range.js';
 import {Actions} from './actions.js';
 import {isOutOfDate, notWatched} from './coverage.js';
@@ -107,7 +107,7 @@ class IncidentView extends LitElement {
     return html`<page-state
       .heading=${`There is no incident ${this.number}`}
       text="Late spans may have disproved it, or it is too old. A backend without --data forgets incidents when it stops."
-      ><a href="/incidents">All incidents</a></page-state
+      ><a href=${pathTo('/incidents')}>All incidents</a></page-state
     >`;
   }
 

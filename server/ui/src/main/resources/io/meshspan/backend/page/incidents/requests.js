@@ -11,6 +11,7 @@ import {incidents} from '../model/incidents.js';
  * @property {string} mesh
  * @property {string} until in RFC 3339
  * @property {string} comment
+ * @property {string} createdBy empty without single sign-on
  */
 
 /** @param {string} route @param {object} body */

@@ -16,13 +16,15 @@ export function silenceList(silences, kinds, remove) {
     <h2>Silences</h2>
     <ul>
       ${silences.map(silence => {
-        const {kind, subject, mesh, until, comment} = silence;
+        const {kind, subject, mesh, until, comment, createdBy} = silence;
+        const author = createdBy && html`, set by <bdi>${createdBy}</bdi>`;
         const what = [kinds.get(kind) ?? (kind || 'All findings'), subject && `of ${subject}`, mesh && `in ${mesh}`]
           .filter(Boolean)
           .join(' ');
         return html`<li>
           <p>
-            ${what}, until ${timeOf(until, Date.now())}${comment ? html`. <bdi class="muted">${comment}</bdi>` : ''}
+            ${what}, until
+            ${timeOf(until, Date.now())}${author}${comment ? html`. <bdi class="muted">${comment}</bdi>` : ''}
           </p>
           <button aria-label="Remove the silence: ${what}" @click=${() => remove(silence)}>Remove</button>
         </li>`;

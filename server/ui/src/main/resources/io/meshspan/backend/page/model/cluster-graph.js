@@ -196,7 +196,9 @@ function consumerGroups(facts) {
       href: viewOf(facts, '/group', {name}),
       details: group
         ? [
-            group.state === 'rebalancing' || group.memberCount === undefined ? group.state : counted(group.memberCount, 'member'),
+            group.state === 'rebalancing' || group.memberCount === undefined
+              ? group.state
+              : counted(group.memberCount, 'member'),
             group.lagSeconds !== undefined && (group.lagRecords === 0 ? 'no lag' : `lag ${lagText(group)}`),
           ]
         : [],

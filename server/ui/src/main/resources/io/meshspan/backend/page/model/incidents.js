@@ -1,6 +1,7 @@
 // @ts-check
 // Findings of the diagnosis, grouped into incidents.
 import {shortTime} from './time.js';
+import {pathTo} from './route.js';
 
 /**
  * @typedef {{trace: string, spanId: string, span: string, node: string, durationNano: number}} Evidence
@@ -98,7 +99,7 @@ export function stateOf({isOpen, isSilenced, hasNoData}) {
 export const isHint = ({confidence}) => confidence === 'possible';
 
 /** The page of an incident. @param {number | string} id */
-export const incidentPath = id => `/incident/${id}`;
+export const incidentPath = id => pathTo(`/incident/${id}`);
 
 /** Without the mesh after each name, which is shown once beside it. @param {Finding & IncidentFields} cause */
 export const titleOf = ({incidentTitle, mesh}) => incidentTitle.replaceAll(`@${mesh}`, '');

@@ -87,7 +87,7 @@ export const familyOf = ({kind, evidence}, {findings}) =>
  */
 export function pictureOf(finding, registry) {
   const {kind, traces} = finding;
-  if (kind === 'no-data') return '/health'; // it shows what the backend receives and refuses
+  if (kind === 'no-data') return pathTo('/health'); // it shows what the backend receives and refuses
   const family = familyOf(finding, registry);
   const [service] = servicesOf(finding);
   if (service !== undefined) return pageOf(service, finding);
@@ -96,7 +96,7 @@ export function pictureOf(finding, registry) {
   const [node] = affectedNodes(finding);
   if (family === 'runtime' && node !== undefined) return nodePageOf(node, finding);
   if (!Object.hasOwn(protocols(registry), family) || WITHOUT_VIEW.includes(kind))
-    return traces.length > 0 ? tracePath(traces[traces.length - 1]) : '/incidents';
+    return traces.length > 0 ? tracePath(traces[traces.length - 1]) : pathTo('/incidents');
   if (family !== 'consumer_group') return familyPath(family, scope);
   const {name, filter: topic} = selectionOf(finding);
   if (name) return groupPath(name, scope);

@@ -1,5 +1,6 @@
 // @ts-check
 // The URL is the state of a view: what a reader can share is read from it and written to it.
+import {BASE} from '../early-request.js';
 import {fromJaeger} from './jaeger-links.js';
 import {fromOldPages} from './moved-pages.js';
 import {TIME_DEFAULTS} from './time-range.js';
@@ -22,12 +23,19 @@ export function readState(url, defaults) {
   return /** @type {any} */ (Object.fromEntries(Object.entries(all).map(([key, value]) => [key, read(key) || value])));
 }
 
-/** The path to a view in a state; defaults are left out. @param {string} path @param {Parameters} state @param {Parameters} [defaults] */
-export function pathTo(path, state, defaults = {}) {
+/** A link to a view in a state, with the base path; defaults are left out. @param {string} path @param {Parameters} [state] @param {Parameters} [defaults] */
+export function pathTo(path, state = {}, defaults = {}) {
   /** @type {Parameters} */
   const all = {...defaults, ...TIME_DEFAULTS};
   const query = new URLSearchParams(Object.entries(state).filter(([key, value]) => value !== '' && value !== all[key]));
-  return query.size > 0 ? `${path}?${query}` : path;
+  return BASE + (query.size > 0 ? `${path}?${query}` : path);
+}
+
+/** The URL of a link as the views know it: without the base path. @param {string} link */
+export function withoutBase(link) {
+  const url = new URL(link, location.href);
+  if (`${url.pathname}/`.startsWith(`${BASE}/`)) url.pathname = url.pathname.slice(BASE.length);
+  return url;
 }
 
 /** @param {string} id @param {Parameters} [state] @param {Parameters} [defaults] */

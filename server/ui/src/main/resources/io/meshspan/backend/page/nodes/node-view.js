@@ -157,7 +157,9 @@ class NodeView extends LitElement {
 
   render() {
     if (!this.state.name)
-      return html`<page-state heading="No node is chosen"><a href="/">Choose one on the overview</a></page-state>`;
+      return html`<page-state heading="No node is chosen"
+        ><a href=${pathTo('/')}>Choose one on the overview</a></page-state
+      >`;
     const write = this.write.bind(this);
     const {incidents, faults, state} = this.diagnosis();
     return html`<div class="body">

@@ -9,7 +9,7 @@ import {duration} from '../model/time.js';
 /** @type {Record<string, {title: string, path: string}>} */
 const WITHOUT_VIEW = {
   runtime: {title: 'JVM diagnostics', path: pathTo('/traces', {q: '{ name =~ "runtime[.].*" }'})},
-  other: {title: 'Other spans', path: '/traces?spans=all'},
+  other: {title: 'Other spans', path: pathTo('/traces', {spans: 'all'})},
 };
 
 /**
@@ -52,7 +52,7 @@ export function familyRows(rates, time, registry) {
             const p95 = Number(cells[cells.length - 1].p95Nano); // reports have no duration
             return html`<tr>
               <td>
-                <a href=${WITHOUT_VIEW[family]?.path ?? `/protocols/${family}`}
+                <a href=${WITHOUT_VIEW[family]?.path ?? pathTo(`/protocols/${family}`)}
                   >${titles[family] ?? WITHOUT_VIEW[family].title}</a
                 >
               </td>

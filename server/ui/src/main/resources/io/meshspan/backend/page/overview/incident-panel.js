@@ -4,6 +4,7 @@ import {html} from 'lit';
 import {isOutOfDate, lacksData, notWatched} from '../incidents/coverage.js';
 import {incidents} from '../model/incidents.js';
 import {incidentRows} from '../parts/incident-rows.js';
+import {pathTo} from '../model/route.js';
 
 const MOST_INCIDENTS = 5;
 
@@ -25,6 +26,8 @@ export function incidentPanel(diagnosis) {
     ? incidentRows(all, {most: MOST_INCIDENTS})
     : html`<p class="panel muted">
         ${withoutIncidents(diagnosis)}.
-        ${diagnosis.entryPoints.length > 0 ? html`<a href="/incidents">Failing and slowest entry points</a>` : ''}
+        ${diagnosis.entryPoints.length > 0
+          ? html`<a href=${pathTo('/incidents')}>Failing and slowest entry points</a>`
+          : ''}
       </p>`}${hasGaps ? notWatched(diagnosis) : ''}`;
 }

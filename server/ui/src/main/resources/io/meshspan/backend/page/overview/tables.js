@@ -2,7 +2,7 @@
 // The tables of nodes and of the newest requests.
 import {html} from 'lit';
 import {nodePath} from '../model/meshes.js';
-import {tracePath} from '../model/route.js';
+import {pathTo, tracePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
 import {clock, duration} from '../model/time.js';
 
@@ -51,7 +51,9 @@ const rolesOf = ({roles, isGone, stopped}) =>
 
 /** @param {any[]} requests */
 export function requestTable(requests) {
-  const heading = html`<h2>Newest requests <a class="small slowest" href="/traces?sort=duration">Slowest</a></h2>`;
+  const heading = html`<h2>
+    Newest requests <a class="small slowest" href=${pathTo('/traces', {sort: 'duration'})}>Slowest</a>
+  </h2>`;
   return requests.length === 0
     ? html`${heading}
         <p class="muted">None among the newest traces</p>`

@@ -78,7 +78,7 @@ function serviceCard(services, total) {
     </div>
     ${total > shown.length
       ? html`<p class="small">
-          <a href="/services">${counted(total - shown.length, 'more service')}</a>${okCount > 0
+          <a href=${pathTo('/services')}>${counted(total - shown.length, 'more service')}</a>${okCount > 0
             ? `, ${okCount} of them OK`
             : ''}
         </p>`

@@ -24,7 +24,7 @@ const TYPES = Object.freeze({
 
 /** @param {Match} match */
 const pathOf = ({type, name, mesh = ''}) =>
-  type === 'protocol' ? `/protocols/${name}` : pathTo(TYPES[type][1], {name: localName(name, mesh), mesh});
+  type === 'protocol' ? pathTo(`/protocols/${name}`) : pathTo(TYPES[type][1], {name: localName(name, mesh), mesh});
 
 /** @param {string} text */
 const isQuery = text => text.includes('{') || isTraceId(text);

@@ -4,6 +4,7 @@ import {html} from 'lit';
 import {incidentPath, lastedOf, period, stateOf, titleOf} from '../model/incidents.js';
 import {namedMesh} from '../model/meshes.js';
 import {badge} from './stats.js';
+import {pathTo} from '../model/route.js';
 
 /** @typedef {import('../model/incidents.js').Incident} Incident */
 
@@ -35,7 +36,7 @@ export function incidentRows(all, {most = MOST_ROWS, mostHints = MOST_HINTS} = {
   const shown = all.filter(each => !surplus.has(each)).slice(0, most);
   const rest = all.length - shown.length;
   return html`<ul class="incident-rows" aria-label="Incidents">
-    ${shown.map(row)}${rest > 0 ? html`<li><a class="more" href="/incidents">${rest} more</a></li>` : ''}
+    ${shown.map(row)}${rest > 0 ? html`<li><a class="more" href=${pathTo('/incidents')}>${rest} more</a></li>` : ''}
   </ul>`;
 }
 

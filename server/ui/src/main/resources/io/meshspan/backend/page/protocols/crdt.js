@@ -6,6 +6,7 @@ import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, when} from '../charts/tables.js';
 import {counted, figure, groups, last, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {pathTo} from '../model/route.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -30,7 +31,7 @@ export function panels({updates, merges}) {
       delay: Math.max(0, (span.at - origin?.at) * 1e6),
     }));
     return origin && reached.length > 0
-      ? [{origin, reached, delay: last(reached).delay, href: `/trace/${origin.trace}?view=nodes`}]
+      ? [{origin, reached, delay: last(reached).delay, href: pathTo(`/trace/${origin.trace}`, {view: 'nodes'})}]
       : [];
   });
   const classes = groups(spread, ({delay}) => BOUNDS.findIndex(bound => delay <= bound));

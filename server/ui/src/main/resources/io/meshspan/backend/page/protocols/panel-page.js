@@ -160,7 +160,7 @@ class PanelPage extends LitElement {
   updated() {
     const main = this.parts[0].value;
     const path = main && this.page.forwardsTo?.(main.data);
-    if (path) go(this, path, 'replace');
+    if (path) go(this, pathTo(path), 'replace');
     // Scrolls to what the reader has just selected.
     const element = this.renderRoot.querySelector('.selected');
     const selected = main && (element?.getAttribute('aria-label') ?? '');
@@ -198,7 +198,9 @@ class PanelPage extends LitElement {
       <slot></slot>
       <div class="top">
         <div class="heading">
-          ${page.parent ? html`<a href=${page.parent[1]}>${page.parent[0]}</a><span aria-hidden="true">/</span>` : ''}
+          ${page.parent
+            ? html`<a href=${pathTo(page.parent[1])}>${page.parent[0]}</a><span aria-hidden="true">/</span>`
+            : ''}
           <h1><bdi>${page.title(state)}</bdi></h1>
           ${only?.label && !other ? badge(...only.label) : ''}
         </div>

@@ -217,7 +217,7 @@ class ServicesView extends LitElement {
           ><a href=${this.pathWith(newest)}>Show the time of the newest spans</a></page-state
         >`
       : html`<page-state heading="No services yet" text="The map appears when an application sends spans."
-          ><a href="/traces">How to send the first span</a></page-state
+          ><a href=${pathTo('/traces')}>How to send the first span</a></page-state
         >`;
   }
 }

@@ -9,6 +9,7 @@ import {affects, labelOf} from '../model/topics.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
 import {maxLag, partitionTable, producerTable, readerTable} from './topic-tables.js';
+import {pathTo} from '../model/route.js';
 
 /**
  * @typedef {import('../model/topics.js').Cluster} Cluster
@@ -90,7 +91,7 @@ const PAGE = {
       .text=${name
         ? `No leader reported a topic or partition "${name}" at the end of this time range.`
         : 'The address names no topic.'}
-      ><a href="/topics">All topics</a></page-state
+      ><a href=${pathTo('/topics')}>All topics</a></page-state
     >`,
 };
 

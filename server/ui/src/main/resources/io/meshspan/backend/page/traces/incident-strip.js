@@ -3,6 +3,7 @@
 import {html, css} from 'lit';
 import {EDGE} from '../draw/heatmap.js';
 import {incidentPath, lastedOf, period, stateOf, titleOf} from '../model/incidents.js';
+import {pathTo} from '../model/route.js';
 
 /** @typedef {import('../model/incidents.js').Incident} Incident */
 
@@ -68,7 +69,7 @@ export function incidentStrip(all, axis) {
     })}
     ${bars.length > 0
       ? lane(
-          '/incidents',
+          pathTo('/incidents'),
           `${bars.length} more`,
           bars.map(bar => titleOf(bar.incident.cause)).join('\n'),
           bars.reverse(),

@@ -152,7 +152,7 @@ class TraceView extends LitElement {
   render() {
     return this.loader.render('Loading the trace', found => (found ? this.content({...found, trace: this.trace ?? found.trace}) : html`
       <page-state heading="Trace not found" .text=${`${this.traceId}\nIts spans have not arrived yet, or were dropped to make room for newer traces.`}>
-        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href="/traces">Back to traces</a></p><p>${this.link()}</p></page-state>`), this.link());
+        <p><button @click=${() => this.loader.run()}>Refresh</button></p><p><a href=${pathTo('/traces')}>Back to traces</a></p><p>${this.link()}</p></page-state>`), this.link());
   }
 
   /** The trace in the backend of `--trace-link`. */
