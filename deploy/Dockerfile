@@ -1,11 +1,14 @@
 # syntax=docker/dockerfile:1
 # Builds two images from the sources: the backend (default) and the reference mesh (--target mesh).
 #   docker build -f deploy/Dockerfile -t meshspan:1 .
+# Behind a mirror, add --build-arg MVNW_REPOURL=URL for Maven itself, and --secret id=maven-settings,src=settings.xml for the libraries.
 
 FROM eclipse-temurin:17.0.17_10-jdk-jammy AS build
+ARG MVNW_REPOURL
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,demo/mesh -am package -DskipTests
+RUN --mount=type=cache,target=/root/.m2 --mount=type=secret,id=maven-settings,target=/root/.m2/settings.xml \
+    ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,demo/mesh -am package -DskipTests
 
 FROM eclipse-temurin:17.0.17_10-jre-jammy AS runtime
 # The folders belong to the user, and so do volumes that are mounted there first.

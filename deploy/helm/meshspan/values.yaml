@@ -1,7 +1,8 @@
-# No image is published. Build it from deploy/Dockerfile.
+# A release's chart names that release's image. In a clone, build one from deploy/Dockerfile.
 image:
   repository: meshspan
   tag: "1"
+  digest: "" # sha256:…; pins the tag
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
@@ -17,6 +18,30 @@ service:
 # Without a token, the backend accepts only the Service's host names and these.
 extraHosts: []
 clusterDomain: cluster.local
+
+# The web UI's path prefix, such as /tracing.
+basePath: ""
+# For the links in alerts. By default it is the address of the Ingress.
+externalUrl: ""
+
+ingress:
+  enabled: false # needs a token
+  host: ""
+  className: ""
+  annotations: {}
+  tlsSecret: "" # a Secret of the type kubernetes.io/tls
+  proxyService: {} # {name: oauth2-proxy, port: 4180} sends browsers to a sign-on proxy first
+  otlp: false # also routes /v1/traces and /v1/logs, for senders outside the cluster
+
+# Single sign-on, as in docs/operate/sign-on.md. It needs tokens.sendSecret.
+sso: {}
+#  issuer, audience, keys, jwtHeader, groupsClaim   verify a JWT
+#  proxies, userHeader, groupsHeader                or trust the headers from these addresses
+#  readGroups, fullGroups, logoutUrl
+
+alerts:
+  alertmanagers: [] # URLs
+  webhookSecret: "" # the name of a Secret with the key "url"
 
 persistence:
   enabled: true # false keeps spans in memory
@@ -47,6 +72,9 @@ extraVolumeMounts: []
 initContainers: []
 serviceAccountName: ""
 podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+affinity: {}
 nodeSelector: {}
 tolerations: []
 
@@ -56,6 +84,9 @@ watchers: []
 #    bootstrapServers: kafka-1:9092,kafka-2:9092
 #    configSecret: orders-client # has the key client.properties; mounted at /etc/meshspan/client
 #    loginJars: [/login/login.jar] # paths in extraVolumeMounts
+#    includeTopics: [orders.*] # also excludeTopics, includeGroups and excludeGroups
+#    skip: [disks]
+#    restartTime: 20m
 
 # A watcher's own key replaces the one here.
 watcherDefaults:
@@ -64,7 +95,7 @@ watcherDefaults:
     limits: {memory: 512Mi}
   javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -Xmn16m -XX:MinHeapFreeRatio=20
 
-# For all pods.
+# For all pods. On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

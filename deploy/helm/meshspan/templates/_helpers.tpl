@@ -7,6 +7,13 @@ app.kubernetes.io/name: meshspan
 app.kubernetes.io/instance: {{ quote .Release.Name }}
 {{- end }}
 
+{{/* Where people open the web UI; empty without an Ingress or externalUrl. */}}
+{{- define "meshspan.externalUrl" -}}
+{{- if .Values.externalUrl }}{{ .Values.externalUrl }}
+{{- else if (.Values.ingress).enabled }}http{{ if .Values.ingress.tlsSecret }}s{{ end }}://{{ .Values.ingress.host }}{{ .Values.basePath }}
+{{- end }}
+{{- end }}
+
 {{/* Empty if the backend has no token. */}}
 {{- define "meshspan.hasTokens" -}}
 {{ if compact (values .Values.tokens) }}true{{ end }}
@@ -41,14 +48,14 @@ spec:
     matchLabels: {{- toYaml $labels | nindent 6 }}
   template:
     metadata:
-      labels: {{- toYaml $labels | nindent 8 }}
+      labels: {{- merge dict $labels (.pod.podLabels | default dict) | toYaml | nindent 8 }}
       annotations: {{ .pod.podAnnotations | default dict | toJson }}
     spec:
       enableServiceLinks: false # MESHSPAN_PORT would look like a setting
       automountServiceAccountToken: false
       securityContext: {{- toYaml .root.Values.podSecurityContext | nindent 8 }}
       imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
-      {{- range $key, $value := pick .pod "serviceAccountName" "nodeSelector" "tolerations" "initContainers" }}
+      {{- range $key, $value := pick .pod "serviceAccountName" "nodeSelector" "tolerations" "affinity" "priorityClassName" "initContainers" }}
       {{- if $value }}
       {{ $key }}: {{- toYaml $value | nindent 8 }}
       {{- end }}
@@ -56,7 +63,7 @@ spec:
       volumes: {{- toYaml $volumes | nindent 8 }}
       containers:
         - name: meshspan
-          image: "{{ $image.repository }}:{{ toJson $image.tag | trimAll `"` }}"
+          image: "{{ $image.repository }}:{{ toJson $image.tag | trimAll `"` }}{{ with $image.digest }}@{{ . }}{{ end }}"
           imagePullPolicy: {{ $image.pullPolicy }}
           args: {{- concat .args (.pod.extraArgs | default list) | toYaml | nindent 12 }}
           env: {{- toYaml $env | nindent 12 }}

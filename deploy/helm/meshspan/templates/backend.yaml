@@ -3,7 +3,7 @@
 {{- $volumes := dict }}
 {{- $tokens := .Values.tokens }}
 
-{{- if and $tokens.sendSecret (not (or $tokens.fullSecret $tokens.readSecret)) }}
+{{- if and $tokens.sendSecret (not (or $tokens.fullSecret $tokens.readSecret .Values.sso)) }}
   {{- fail "with only tokens.sendSecret, nobody can read; set tokens.fullSecret or tokens.readSecret too" }}
 {{- end }}
 {{- range $kind, $secret := dict "token" $tokens.fullSecret "send-token" $tokens.sendSecret "read-token" $tokens.readSecret }}
@@ -18,6 +18,32 @@
   {{- $host := print $name "." .Release.Namespace }}
   {{- range concat (list $name $host (print $host ".svc") (print $host ".svc." .Values.clusterDomain)) (.Values.extraHosts | default list) }}
     {{- $args = append $args (print "--host=" .) }}
+  {{- end }}
+{{- end }}
+
+{{- with .Values.basePath }}
+  {{- $args = append $args (print "--base-path=" .) }}
+{{- end }}
+{{- with include "meshspan.externalUrl" . }}
+  {{- $args = append $args (print "--external-url=" .) }}
+{{- end }}
+
+{{- with .Values.sso }}
+  {{- if not (include "meshspan.hasTokens" $) }}
+    {{- fail "sso covers only the web UI's port; set tokens.sendSecret, so that the other ports need a token" }}
+  {{- else if eq (empty .issuer) (empty .proxies) }}
+    {{- fail "set either sso.issuer or sso.proxies, so that the backend can verify an identity" }}
+  {{- else if not (or .readGroups .fullGroups) }}
+    {{- fail "nobody who signs in has a right; set sso.readGroups or sso.fullGroups" }}
+  {{- end }}
+  {{- range $key, $value := omit . "proxies" "readGroups" "fullGroups" }}
+    {{- $args = append $args (printf "--sso-%s=%s" (kebabcase $key) $value) }}
+  {{- end }}
+  {{- $hosts := append ($.Values.extraHosts | default list) ($.Values.ingress).host | compact }}
+  {{- range $flag, $values := dict "sso-proxy" .proxies "sso-read-group" .readGroups "sso-full-group" .fullGroups "host" (and .proxies $hosts) }}
+    {{- range $values }}
+      {{- $args = append $args (printf "--%s=%s" $flag .) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 
@@ -37,6 +63,14 @@
 {{- end }}
 
 {{- $pod := deepCopy .Values }}
+{{- range (.Values.alerts).alertmanagers }}
+  {{- $args = append $args (print "--alertmanager=" .) }}
+{{- end }}
+{{- with (.Values.alerts).webhookSecret }}
+  {{- $args = append $args "--webhook=${WEBHOOK_URL}" }}
+  {{- $variable := dict "name" "WEBHOOK_URL" "valueFrom" (dict "secretKeyRef" (dict "name" . "key" "url")) }}
+  {{- $_ := set $pod "extraEnv" (append ($pod.extraEnv | default list) $variable) }}
+{{- end }}
 {{- with .Values.families }}
   {{- $args = append $args "--families=/etc/meshspan/families" }}
   {{- $_ := set $volumes "/etc/meshspan/families" (dict "configMap" (dict "name" (print $name "-families"))) }}

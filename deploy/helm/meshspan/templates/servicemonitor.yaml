@@ -12,8 +12,9 @@ spec:
       path: /metrics
       interval: {{ .Values.serviceMonitor.interval }}
       honorLabels: true # the label "service" names the traced service
-      {{- with or .Values.tokens.readSecret .Values.tokens.fullSecret }}
+      {{- if include "meshspan.hasTokens" . }}
+      {{- $secret := or .Values.tokens.readSecret .Values.tokens.fullSecret | required "Prometheus needs a token that can read; set tokens.readSecret" }}
       authorization:
-        credentials: {name: {{ quote . }}, key: token}
+        credentials: {name: {{ quote $secret }}, key: token}
       {{- end }}
 {{- end }}

@@ -17,6 +17,11 @@
     {{- $args = append $args "--command-config=/etc/meshspan/client/client.properties" }}
     {{- $_ := set $volumes "/etc/meshspan/client" (dict "secret" (dict "secretName" . "defaultMode" 0440)) }}
   {{- end }}
+  {{- range $key, $value := pick . "includeTopics" "excludeTopics" "includeGroups" "excludeGroups" "skip" "restartTime" }}
+    {{- if $value }}
+      {{- $args = append $args (printf "--%s=%s" (kebabcase $key) (join "," $value)) }}
+    {{- end }}
+  {{- end }}
   {{- range .loginJars }}
     {{- $args = append $args (print "--login-jar=" .) }}
   {{- end }}

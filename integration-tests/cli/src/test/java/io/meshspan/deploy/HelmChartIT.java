@@ -1,11 +1,13 @@
 package io.meshspan.deploy;
 
 import static io.meshspan.deploy.Manifests.texts;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.agent.fixture.ApiServer;
 import io.meshspan.cli.MeshspanProcess;
 import io.meshspan.deploy.Manifests.Start;
@@ -21,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
@@ -54,10 +57,12 @@ final class HelmChartIT {
   @BeforeEach
   void requireHelm() {
     server = new ApiServer(folder, ports::of);
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(each -> new File(each, "helm").canExecute()),
-        "put helm on the PATH, such as conda-forge's kubernetes-helm");
+    for (String tool : List.of("helm", "kubectl")) {
+      assumeTrue(
+          Stream.of(System.getenv("PATH").split(File.pathSeparator))
+              .anyMatch(each -> new File(each, tool).canExecute()),
+          "put helm and kubectl on the PATH, such as conda-forge's kubernetes-helm and kubernetes-client");
+    }
   }
 
   @AfterEach
@@ -70,7 +75,7 @@ final class HelmChartIT {
     startServer();
     helm(0, "lint", "--strict", ".");
     assertThat(helm(0, "install", "meshspan", "."))
-        .contains("port-forward service/meshspan 16686", "There is no token");
+        .contains("port-forward service/meshspan 16686", "There is no token", "cannot be pulled");
     assertBackendIsThatOfTheManifests();
 
     helm(
@@ -88,6 +93,8 @@ final class HelmChartIT {
     assertThat(texts(admittedPod("meshspan").at("/containers/0/args")))
         .contains("--families=/etc/meshspan/families");
     assertThat(get(DEPLOYMENTS).findValues("checksum/families")).hasSize(1);
+    assertThat(get(DEPLOYMENTS).findValuesAsText("azure.workload.identity/use"))
+        .containsExactly("true");
     assertContainersRun();
 
     helm(0, "uninstall", "meshspan");
@@ -110,6 +117,9 @@ final class HelmChartIT {
       extraArgs={--keep-bytes=1g}    | --keep-bytes=1g          | --keep-bytes=20480m
       tokens.fullSecret=mine         | secretName: mine         | --insecure
       image.tag=20270101             | meshspan:20270101        | meshspan:1
+          podLabels.app\\.kubernetes\\.io/name=x,podLabels.team=a | team: a | name: x
+          podSecurityContext.runAsUser=null | runAsNonRoot          | runAsUser
+          tokens.sendSecret=s,sso.proxies={10.0.0.7},sso.userHeader=U,sso.readGroups={*},ingress.host=h | --host=h | --insecure
       """)
   void valuesChangeTheManifests(String value, String present, String absent) throws Exception {
     assertThat(helm(0, "template", ".", "--set", value)).contains(present).doesNotContain(absent);
@@ -125,12 +135,106 @@ final class HelmChartIT {
       {watchers: [{name: a, bootstrapServers: kafka}]} | bootstrapServers
       {service: {type: LoadBalancer}}                  | set tokens.fullSecret
       {tokens: {sendSecret: s}}                        | nobody can read
+          {ingress: {enabled: true, host: h}}              | set tokens.fullSecret
+          {ingress: {enabled: true}, tokens: {fullSecret: f}} | set ingress.host
+          {sso: {issuer: i, keys: k}}                      | audience
+          {sso: {proxies: [p], userHeader: u}}             | set tokens.sendSecret
+          {sso: {readGroups: [g]}, tokens: {sendSecret: s}} | either sso.issuer or sso.proxies
+          {basePath: tracing}                              | basePath
       {watchers: [&a {name: a, bootstrapServers: "k:1"}, *a]}                   | two watchers
       {watchers: [{name: a, bootstrapServers: "k:1"}], tokens: {readSecret: r}} | set tokens.sendSecret
       """)
   void namesTheMistakeInValues(String values, String message) throws Exception {
     Path file = Files.writeString(folder.resolve("values.yaml"), "# A mistake\n" + values);
     assertThat(helm(1, "template", ".", "--values=" + file)).contains(message);
+  }
+
+  @Test
+  void theGuideForATeamGivesAnIngressSignOnAWatcherAndAlerts() throws Exception {
+    server.start();
+    assertThat(runGuide())
+        .contains("The web UI is at https://ops.example.com/tracing")
+        .doesNotContain("WARNING");
+
+    JsonNode ingress =
+        get("/apis/networking.k8s.io/v1/namespaces/tracing/ingresses/meshspan").get("spec");
+    assertThat(
+            get(CORE + "secrets/" + ingress.at("/tls/0/secretName").asText()).get("type").asText())
+        .isEqualTo("kubernetes.io/tls");
+    assertThat(ingress.findValuesAsText("path"))
+        .containsExactly("/tracing", "/v1/traces", "/v1/logs");
+    for (JsonNode service : ingress.findValues("service")) {
+      assertThat(get(CORE + "services/" + service.get("name").asText()).findValues("port"))
+          .contains(service.at("/port/number"));
+    }
+    assertThat(get(CORE + "secrets").findValuesAsText("name"))
+        .containsAll(get(DEPLOYMENTS).findValuesAsText("secretName"))
+        .contains(admittedPod("oauth2-proxy").findValue("secretRef").get("name").asText());
+    JsonNode pod = admittedPod("meshspan");
+    assertThat(pod.toString())
+        .contains(
+            "--external-url=https://ops.example.com/tracing",
+            "meshspan:1@sha256:00",
+            "\"priorityClassName\":\"tracing\"",
+            "podAntiAffinity");
+    try (MeshspanProcess backend = run(pod, "--port-offset=" + OFFSET)) {
+      assertThat(backend.awaitOut("Press Ctrl-C to stop").out())
+          .contains("/tracing", "People sign in");
+      JsonNode watcherPod = admittedPod("meshspan-watcher-orders");
+      assertThat(watcherPod.toString())
+          .contains("--exclude-groups=console-consumer-*", "--restart-time=15m");
+      try (MeshspanProcess watcher = run(watcherPod)) {
+        assertThat(watcher.awaitEnd()).isOne();
+        assertThat(watcher.err()).contains(closedPort, "refused");
+      }
+    }
+  }
+
+  /** Runs the guide's commands as they stand, and then sets the values that it does not use. */
+  private String runGuide() throws Exception {
+    String commands =
+        Pattern.compile("(?s)```sh\\R(kubectl.*?)```")
+            .matcher(Files.readString(Manifests.DEPLOY.resolveSibling("docs/operate/team.md")))
+            .results()
+            .map(block -> block.group(1))
+            .collect(Collectors.joining());
+    String script =
+        """
+        ln -s "$DEPLOY" deploy
+        touch client.properties
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ops.example.com -keyout tls.key -out tls.crt
+        %s
+        kubectl label namespace tracing pod-security.kubernetes.io/enforce=restricted
+        kubectl -n tracing create serviceaccount default
+        kubectl create priorityclass tracing
+        helm upgrade meshspan deploy/helm/meshspan -n tracing --reuse-values \\
+          --set ingress.otlp=true,priorityClassName=tracing,image.digest=sha256:%064d \\
+          --set 'affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey=zone'
+        """
+            .formatted(commands, 0);
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-ec", script)
+            .directory(Files.createDirectory(folder.resolve("clone")).toFile())
+            .redirectErrorStream(true);
+    builder.environment().keySet().retainAll(Set.of("PATH"));
+    builder
+        .environment()
+        .putAll(
+            Map.of(
+                "HOME",
+                folder.toString(),
+                "KUBECONFIG",
+                server.kubeconfig().toString(),
+                "DEPLOY",
+                Manifests.DEPLOY.toAbsolutePath().toString(),
+                "CLIENT_SECRET",
+                "secret",
+                "WEBHOOK_URL",
+                "http://" + closedPort));
+    try (MeshspanProcess shell = MeshspanProcess.start(builder)) {
+      assertThat(shell.awaitEnd()).as(shell::out).isZero();
+      return shell.out();
+    }
   }
 
   /** {@link KubernetesIT} runs the manifests' backend, and tries its host names. */
@@ -216,12 +320,25 @@ final class HelmChartIT {
         }
       }
     }
+    for (JsonNode variable : container.path("env")) {
+      JsonNode ref = variable.at("/valueFrom/secretKeyRef");
+      if (!ref.isMissingNode()) {
+        JsonNode value =
+            get(CORE + "secrets/" + ref.get("name").asText())
+                .get("data")
+                .get(ref.get("key").asText());
+        ((ObjectNode) variable)
+            .put("value", new String(value.binaryValue(), UTF_8))
+            .remove("valueFrom");
+      }
+    }
     Start start = Manifests.start(container, Map.of());
     List<String> arguments = new ArrayList<>();
     for (String argument : start.arguments()) {
       arguments.add(
           argument
-              .replace("=/", "=" + root + "/")
+              .replaceFirst("=(?=/(etc|data|login))", "=" + root)
+              .replace("kafka.example.com:9093", closedPort)
               .replace("0.0.0.0", Ports.HOST)
               .replace("meshspan:4318", Ports.HOST + ":" + (4_318 + OFFSET)));
     }

@@ -32,6 +32,10 @@ class EveryViewTest {
   EveryViewTest(Chromium chromium) {
     this.chromium = chromium;
     this.person = new Person(page::url, chromium);
+    sendSpansOfAllViews(page);
+  }
+
+  static void sendSpansOfAllViews(PageUnderTest page) {
     var unused = RecordedFaults.sendTo(page.backend());
     var unusedClusters = ClusterFaults.sendTo(page.backend());
     ConsumerFaults.inThePast(3).sendTo(page.backend());
@@ -51,7 +55,7 @@ class EveryViewTest {
     page.close();
   }
 
-  Stream<Arguments> views() {
+  static Stream<Arguments> views() {
     String trace = "/trace/" + RecordedFaults.write(135);
     return Stream.concat(
         Stream.of(

@@ -108,7 +108,7 @@ final class SignOnTest {
                   .get("/user")
                   .contentUtf8())
           .isEqualTo(
-              "{\"name\":\"on-call@example.com\",\"readOnly\":true,\"logoutUrl\":\"/oauth2/sign_out\"}");
+              "{\"name\":\"on-call@example.com\",\"readOnly\":true,\"logoutUrl\":\"/tracing/oauth2/sign_out\"}");
     }
   }
 

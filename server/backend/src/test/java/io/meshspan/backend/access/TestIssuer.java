@@ -106,7 +106,8 @@ public final class TestIssuer {
         Set.of(),
         Access.Unprotected.REFUSED,
         Optional.of(
-            new SignOn(verifier, Set.of("dev"), Set.of("sre"), Optional.of("/oauth2/sign_out"))),
+            new SignOn(
+                verifier, Set.of("dev"), Set.of("sre"), Optional.of("/tracing/oauth2/sign_out"))),
         new BasePath("/tracing"));
   }
 }

@@ -9,7 +9,7 @@ export const traceRequest = id => `/api/meshspan/traces/${encodeURIComponent(id)
 
 /** @param {string} path @param {RequestInit} [options] */
 export const request = (path, options) =>
-  fetch(BASE + path, {redirect: 'manual', headers: {accept: 'application/json'}, ...options});
+  fetch(BASE + path, {redirect: 'manual', ...options, headers: {accept: 'application/json', ...options?.headers}});
 
 const id = /^\/trace\/([\da-f]{1,32})$/i.exec(location.pathname.slice(BASE.length))?.[1];
 let early = id ? {path: traceRequest(id), response: request(traceRequest(id))} : null;

@@ -85,7 +85,7 @@ record Failure(String reason, String advice) {
               "no broker answers",
               "check the address and firewalls"),
           new Rule(
-              "BufferUnderflow|SchemaException",
+              "BufferUnderflow|SchemaException|Error reading|non-nullable field",
               "the answer has malformed data, such as a client's assignment",
               "upgrade that client"),
           new Rule("Authorization", "a right is missing", "check the ACLs"));
