@@ -7,8 +7,9 @@ FROM eclipse-temurin:17.0.17_10-jdk-jammy AS build
 ARG MVNW_REPOURL
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 --mount=type=secret,id=maven-settings,target=/root/.m2/settings.xml \
-    ./mvnw --batch-mode --no-transfer-progress -pl agent,cli,demo/mesh -am package -DskipTests
+RUN --mount=type=cache,target=/root/.m2 --mount=type=secret,id=maven-settings \
+    ./mvnw $(test -f /run/secrets/maven-settings && echo --settings /run/secrets/maven-settings) \
+    --batch-mode --no-transfer-progress -pl agent,cli,demo/mesh -am package -DskipTests
 
 FROM eclipse-temurin:17.0.17_10-jre-jammy AS runtime
 # The folders belong to the user, and so do volumes that are mounted there first.
