@@ -23,6 +23,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** Reads the members and committed offsets of all consumer groups. */
@@ -71,11 +72,8 @@ final class Groups {
     directory.prune(
         name ->
             offsets.getOrDefault(name, Map.of()).isEmpty()
-                && requests
-                    .gaps
-                    .causeOf(Fact.COMMITS, name)
-                    .filter(RetriableException.class::isInstance)
-                    .isEmpty());
+                && requests.gaps.causeOf(Fact.COMMITS, name).stream()
+                    .allMatch(AuthorizationException.class::isInstance));
     groups.keySet().retainAll(directory.names());
     offsets.keySet().retainAll(directory.names());
     BrokerSpans reading = spans.get();
