@@ -36,7 +36,7 @@ final class KafkaProxy implements AutoCloseable {
   }
 
   final Queue<ApiMessage> requests = new ConcurrentLinkedQueue<>();
-  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName(Ports.HOST));
+  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final int brokerPort;
   private final Behavior behavior;
 
@@ -75,7 +75,7 @@ final class KafkaProxy implements AutoCloseable {
 
   private void serve() {
     try (Socket client = server.accept();
-        Socket broker = new Socket(Ports.HOST, brokerPort)) {
+        Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort)) {
       acceptNext();
       Outcome outcome = Outcome.ANSWER;
       while (outcome != Outcome.HANG_UP) {
