@@ -15,9 +15,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** Compares a backend's answers and memory at a usual size of its data and at ten times that. */
+/**
+ * Compares a backend's answers and memory at a usual size of its data and at ten times that, or
+ * with those of another build.
+ */
 @Command(name = "scale")
 public final class ScaleBench implements Callable<Integer> {
   @Option(names = "--only", split = ",", defaultValue = "trace,services,contracts,store")
@@ -26,6 +31,14 @@ public final class ScaleBench implements Callable<Integer> {
   /** Where the large stores stay for further runs. Queries cover the last day. */
   @Option(names = "--keep")
   private Path kept;
+
+  @Option(names = "--spans")
+  private int storedSpans = Subject.STORE.usual;
+
+  @Option(names = "--baseline")
+  private Path baseline;
+
+  @Spec private CommandSpec spec;
 
   /** What grows, and its usual number. */
   enum Subject {
@@ -45,24 +58,31 @@ public final class ScaleBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    MeshspanBackend own = new MeshspanBackend("sync", "Meshspan");
+    MeshspanBackend other =
+        baseline == null ? own : MeshspanBackend.baseline("sync", baseline, spec.commandLine());
     for (Subject subject : subjects) {
-      Map<String, Figure> usual = measure(subject, subject.usual);
-      Map<String, Figure> large = measure(subject, 10 * subject.usual);
+      int size = subject == Subject.STORE ? storedSpans : subject.usual;
+      int ownSize = baseline == null ? 10 * size : size;
+      Map<String, Figure> first = measure(other, subject, size);
+      Map<String, Figure> second = measure(own, subject, ownSize);
       System.out.printf(
           Locale.ROOT,
-          "%n| %s; ms | %,d | %,d | ratio |%n|---|---|---|---|%n",
+          "%n| %s; ms | %s, %,d | %s, %,d | ratio |%n|---|---|---|---|%n",
           subject.unit,
-          subject.usual,
-          10 * subject.usual);
-      usual.forEach(
+          other.name(),
+          size,
+          own.name(),
+          ownSize);
+      first.forEach(
           (what, figure) ->
               System.out.printf(
                   Locale.ROOT,
                   "| %s | %s | %s | %.1fx |%n",
                   what,
                   text(figure),
-                  text(large.get(what)),
-                  large.get(what).value() / figure.value()));
+                  text(second.get(what)),
+                  second.get(what).value() / figure.value()));
     }
     return 0;
   }
@@ -72,17 +92,19 @@ public final class ScaleBench implements Callable<Integer> {
     return figure.note().isEmpty() ? value : value + " (" + figure.note() + ")";
   }
 
-  private Map<String, Figure> measure(Subject subject, int size)
+  private Map<String, Figure> measure(MeshspanBackend backend, Subject subject, int size)
       throws IOException, InterruptedException {
     Map<String, Figure> figures = new LinkedHashMap<>();
     try (TemporaryDirectory temporary =
         TemporaryDirectory.create(Path.of(System.getProperty("java.io.tmpdir")))) {
       Path directory =
-          subject == Subject.STORE && kept != null ? kept.resolve("" + size) : temporary.path();
+          subject == Subject.STORE && kept != null
+              ? kept.resolve(backend.name() + "-" + size)
+              : temporary.path();
       if (subject == Subject.STORE) {
-        fill(directory, size);
+        fill(backend, directory, size);
       }
-      try (ScaleRun run = new ScaleRun(directory, figures)) {
+      try (ScaleRun run = new ScaleRun(backend, directory, figures)) {
         switch (subject) {
           case TRACE -> trace(run, size);
           case SERVICES -> services(run, size);
@@ -130,8 +152,9 @@ public final class ScaleBench implements Callable<Integer> {
   }
 
   /** Repeats the load, which drops spans if the machine is too slow for its rate. */
-  private static void fill(Path directory, int spans) throws IOException, InterruptedException {
-    try (ScaleRun run = new ScaleRun(directory, new HashMap<>())) {
+  private static void fill(MeshspanBackend backend, Path directory, int spans)
+      throws IOException, InterruptedException {
+    try (ScaleRun run = new ScaleRun(backend, directory, new HashMap<>())) {
       for (long stored = run.launch.received().read();
           stored < spans;
           stored = run.launch.received().read()) {
@@ -196,5 +219,6 @@ public final class ScaleBench implements Callable<Integer> {
                 + encoded("{} | quantile_over_time(duration, 0.99) by (span.mesh.message.type)")
                 + seconds));
     run.measure("the overview's nodes", run.page("nodes?" + time));
+    run.measure("an export of 20,000 traces", run.page("export?limit=20000" + time));
   }
 }

@@ -35,11 +35,10 @@ final class ScaleRun implements AutoCloseable {
   record Figure(double value, String note) {}
 
   /** Starts a backend whose figures are added to a map. */
-  ScaleRun(Path directory, Map<String, Figure> figures) throws IOException, InterruptedException {
+  ScaleRun(MeshspanBackend backend, Path directory, Map<String, Figure> figures)
+      throws IOException, InterruptedException {
     this.figures = figures;
-    this.launch =
-        new MeshspanBackend("sync", "Meshspan")
-            .launch(Files.createDirectories(directory.resolve("data")));
+    this.launch = backend.launch(Files.createDirectories(directory.resolve("data")));
     this.process = BackendProcess.start(launch, directory.resolve("backend.log"));
   }
 
