@@ -71,9 +71,9 @@ final class Groups {
     Requests.batches(names, Requests.BATCH).forEach(batch -> offsets.putAll(readOffsets(batch)));
     directory.prune(
         name ->
-            offsets.getOrDefault(name, Map.of()).isEmpty()
-                && requests.gaps.causeOf(Fact.COMMITS, name).stream()
-                    .allMatch(AuthorizationException.class::isInstance));
+            unreachable.isEmpty()
+                && offsets.getOrDefault(name, Map.of()).isEmpty()
+                && !hasUnreadOffsets(name));
     groups.keySet().retainAll(directory.names());
     offsets.keySet().retainAll(directory.names());
     BrokerSpans reading = spans.get();
@@ -105,6 +105,17 @@ final class Groups {
             groups
                 .get(name)
                 .reportStatus(own, isWatched, logs::find, logs.mayHaveMarkers(), reading));
+  }
+
+  /**
+   * Whether a failure hides a group's offsets. A refusal does not count, since it would never end.
+   */
+  private boolean hasUnreadOffsets(String name) {
+    return requests
+        .gaps
+        .causeOf(Fact.COMMITS, name)
+        .filter(cause -> !(cause instanceof AuthorizationException))
+        .isPresent();
   }
 
   /** What the list says of a group that was not described; empty if that leaves its state open. */
