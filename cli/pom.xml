@@ -128,9 +128,15 @@
                   <includes><include>org/locationtech/jts/geom/**</include><include>org/locationtech/jts/io/**</include></includes>
                 </filter>
                 <filter>
-                  <!-- The sources of its generated messages. -->
+                  <!-- The sources of its generated messages, and the parts of OTLP that its clients' metrics do not use. -->
                   <artifact>org.apache.kafka:kafka-clients</artifact>
-                  <excludes><exclude>common/message/**</exclude></excludes>
+                  <excludes>
+                    <exclude>common/message/**</exclude>
+                    <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/collector/**</exclude>
+                    <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/logs/**</exclude>
+                    <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/profiles/**</exclude>
+                    <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/trace/**</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <!-- The page loads only the minified modules. -->
