@@ -1,5 +1,7 @@
 # A backend for a team: docs/operate/team.md. Replace each example.com, and the names of groups.
-image: {repository: example.com/tools/meshspan, tag: "1"}
+image:
+  repository: example.com/tools/meshspan
+  tag: "1"
 tokens: {sendSecret: meshspan-send-token, fullSecret: meshspan-token}
 
 basePath: /tracing
