@@ -42,6 +42,9 @@ final class AgentRedeployIT {
     RunningContainer container =
         RunningContainer.start(
             command().standalone(""), kind, ZooKeeperApplication.class, ZOOKEEPER);
+    // This thread runs once, until there is an SDK. After a fast deployment it would start only at
+    // the end.
+    container.awaitThread("meshspan-standby");
 
     redeployOnceTraced(container, "raft.status");
     testBed.awaitSpan("runtime.message", span -> span.toString().contains("OwnException"));

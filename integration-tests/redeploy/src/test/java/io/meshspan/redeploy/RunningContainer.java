@@ -54,6 +54,10 @@ record RunningContainer(ApplicationProcess process) {
     }
   }
 
+  void awaitThread(String name) {
+    await().atMost(LIMIT).untilAsserted(() -> assertThat(process.ask("threads")).contains(name));
+  }
+
   void awaitAnswer(String question, String expected) {
     await()
         .atMost(LIMIT)
