@@ -327,7 +327,13 @@ public final class Backend implements AutoCloseable {
         .mount(server);
     new JaegerV3Api(queries).mount(server);
     new JaegerApi(queries, receivers::decodeOtlpJson, clock).mount(server);
-    server.serviceUnder("/", PageService.create(config.access().basePath(), traceLink, logsLinks));
+    server.serviceUnder(
+        "/",
+        PageService.create(
+            config.access().basePath(),
+            config.access().signOn().isPresent(),
+            traceLink,
+            logsLinks));
     server.accessLogWriter(metrics.queryLatency("query"), false);
     config.access().basePath().copyRoutes(server);
   }

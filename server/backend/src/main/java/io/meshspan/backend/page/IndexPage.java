@@ -7,12 +7,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What the backend adds to the index page: the base path, the import map and the URL templates. */
-record IndexPage(BasePath base, String importMap, Optional<TraceLink> link, List<LogsLink> logs) {
+record IndexPage(
+    BasePath base,
+    boolean hasSignOn,
+    String importMap,
+    Optional<TraceLink> link,
+    List<LogsLink> logs) {
   private static final String PLACEHOLDER = "{import-map}";
   private static final String TRACE_LINK = "{trace-link}";
+  private static final String SIGN_ON_SCRIPT =
+      "<script type=\"module\" src=\"{base-path}/page/parts/signed-in.js\"></script>";
 
   String html(String template) {
     return template
+        .replace("{sign-on}", hasSignOn ? SIGN_ON_SCRIPT : "")
         .replace("{base-path}", base.prefix())
         .replace(PLACEHOLDER, importMap)
         .replace(TRACE_LINK, escaped(link.map(TraceLink::template).orElse("")))

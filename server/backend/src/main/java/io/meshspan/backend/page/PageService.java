@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * Server.builder()
  *     .service("/api/meshspan/...", ...)
- *     .serviceUnder("/", PageService.create(BasePath.ROOT, Optional.empty(), List.of()))
+ *     .serviceUnder("/", PageService.create(BasePath.ROOT, false, Optional.empty(), List.of()))
  *     .build();
  * }</pre>
  *
@@ -72,9 +72,11 @@ public final class PageService implements HttpService {
    *
    * @throws IllegalStateException when a WebJar is missing on the class path
    */
-  public static HttpService create(BasePath base, Optional<TraceLink> link, List<LogsLink> logs) {
+  public static HttpService create(
+      BasePath base, boolean hasSignOn, Optional<TraceLink> link, List<LogsLink> logs) {
     Libraries libraries = Libraries.onClassPath();
-    return new PageService(libraries, new IndexPage(base, libraries.importMap(base), link, logs));
+    return new PageService(
+        libraries, new IndexPage(base, hasSignOn, libraries.importMap(base), link, logs));
   }
 
   @Override

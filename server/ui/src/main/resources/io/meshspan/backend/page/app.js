@@ -13,7 +13,6 @@ import {Shortcuts} from './parts/shortcuts.js';
 import {applyTheme, switchTheme} from './parts/theme.js';
 import './parts/app-header.js';
 import './parts/page-state.js';
-import './parts/shortcut-help.js';
 
 /** A shared link shows the same times as its sender saw. @param {URL} url */
 function withZone(url) {
@@ -112,7 +111,8 @@ class MeshspanApp extends LitElement {
     /** @type {any} */ (this.renderRoot.querySelector('app-header')).renderRoot.querySelector('find-box').input.focus();
   }
 
-  help() {
+  async help() {
+    await import('./parts/shortcut-help.js');
     /** @type {any} */ (this.renderRoot.querySelector('shortcut-help')).open();
   }
 

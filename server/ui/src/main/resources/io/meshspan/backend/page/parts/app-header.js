@@ -7,9 +7,9 @@ import './find-box.js';
 import {Loader} from './loader.js';
 import {badge} from './stats.js';
 import {currentTheme, switchTheme} from './theme.js';
+import {pathTo} from '../model/route.js';
 import {ALWAYS, TIME_DEFAULTS, interval, timeProblems} from '../model/time-range.js';
 import {isUtc} from '../model/time.js';
-import {pathTo} from '../model/route.js';
 
 /** New kinds of things are rare once there is data. */
 const NAMES_REFRESH_MILLIS = 20_000;
@@ -22,7 +22,7 @@ const LOGO = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hidden="t
 
 /** The navigation with the open incidents, and the box that finds things. Sends `switch-zone` and `show-help`. */
 class AppHeader extends LitElement {
-  static properties = {view: {}, state: {}, user: {state: true}};
+  static properties = {view: {}, state: {}};
   static styles = [
     base,
     css`
@@ -78,18 +78,6 @@ class AppHeader extends LitElement {
       .tools button {
         padding-inline: var(--s2);
       }
-      .user {
-        display: flex;
-        align-items: center;
-        gap: var(--s2);
-        margin: 0;
-        white-space: nowrap;
-      }
-      .user bdi {
-        max-width: 22ch;
-        overflow: hidden;
-        text-overflow: ellipsis;
-      }
       @media (max-width: 1280px) {
         nav {
           order: 1;
@@ -107,11 +95,6 @@ class AppHeader extends LitElement {
           padding: 0 var(--s3);
           column-gap: var(--s2);
         }
-        .user {
-          order: 2;
-          flex-basis: 100%;
-          padding-block: var(--s1);
-        }
         .name span,
         .help {
           display: none;
@@ -125,8 +108,6 @@ class AppHeader extends LitElement {
     /** @type {import('../views.js').View | undefined} */
     this.view = undefined;
     this.state = {...TIME_DEFAULTS, mesh: ''};
-    /** @type {{name?: string, readOnly?: boolean, logoutUrl?: string}} */
-    this.user = {};
     this.scope = '';
     this.namesAskedAt = 0;
     /** @type {Loader<{counts: Record<string, number>}>} */
@@ -154,11 +135,6 @@ class AppHeader extends LitElement {
   connectedCallback() {
     super.connectedCallback();
     this.open.run();
-    // Each view shows why the backend does not respond.
-    api.ask('/api/meshspan/user').then(
-      user => (this.user = user),
-      () => {},
-    );
     this.titles.observe(document.head, {childList: true, subtree: true});
     window.addEventListener('meshspan-theme', () => this.requestUpdate());
   }
@@ -212,15 +188,6 @@ class AppHeader extends LitElement {
     return !view.parent && (!view.needs || this.current(view) !== nothing || hasData(view.needs));
   }
 
-  signedIn() {
-    const {name, readOnly, logoutUrl} = this.user;
-    if (!name) return '';
-    return html`<p class="user small">
-      <bdi title="Signed in as ${name}">${name}</bdi>${readOnly ? badge('Read-only', 'none') : ''}
-      ${logoutUrl ? html`<a href=${logoutUrl} target="_self">Sign out</a>` : ''}
-    </p>`;
-  }
-
   render() {
     const tone = this.open.error ? 'none' : this.open.value?.includes('critical') ? 'bad' : 'warn';
     const count = this.openCount && html` <span title="Open incidents">${badge(this.openCount, tone)}</span>`;
@@ -256,7 +223,7 @@ class AppHeader extends LitElement {
           ?
         </button>
       </div>
-      ${this.signedIn()}
+      <signed-in hidden></signed-in>
     </header>`;
   }
 }
