@@ -83,6 +83,7 @@ class FindBox extends QueryLine {
     const text = this.text;
     if (!text) return;
     if (isQuery(text)) return this.open(pathOfQuery(text, this.time));
+    this.leave(); // a late answer to the last key would erase the hint
     await this.suggest();
     if (text !== this.text || this.hint) return;
     if (this.options.length > 0) this.accept(this.options[0]);
