@@ -124,6 +124,7 @@
     <opentelemetry-semconv.version>1.45.0-alpha</opentelemetry-semconv.version>
     <pekko.version>1.7.0</pekko.version>
     <spotbugs.version>4.10.5</spotbugs.version>
+    <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.15</byte-buddy.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <protobuf.version>4.35.1</protobuf.version>

@@ -16,6 +16,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
     <!-- They run on the agent's class path. -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-instrumentation-common</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version><scope>provided</scope></dependency>

@@ -195,7 +195,8 @@ public final class Evidence {
         } else {
           poll(sources, System.nanoTime());
           if (round == WARM_UP_ROUND) {
-            Throwable sample = new IllegalStateException("The filter is loaded.");
+            // For a single word, the filter searches no jar.
+            Throwable sample = new IllegalStateException("sample");
             var unused = filter.exception(copies.of(sample), null);
           }
         }

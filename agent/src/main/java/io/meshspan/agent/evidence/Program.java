@@ -72,11 +72,16 @@ public record Program(String name, boolean isServer, boolean isTool, boolean may
 
   /** This program with the service of the first profile that lists its main class. */
   public Optional<Program> namedBy(List<Profile> profiles, String main) {
-    String mainClass = main.matches(".*\\.[jw]ar") ? mainOfJar(main) : main.replaceFirst(".*/", "");
+    String mainClass = mainClassOf(main);
     return profiles.stream()
         .filter(profile -> profile.mainClasses().contains(mainClass))
         .findFirst()
         .map(profile -> new Program(profile.service(), isServer, isTool, mayEmbedServer));
+  }
+
+  /** {@code main} is a class, a module with its class, or a jar. Empty if the jar is unreadable. */
+  public static String mainClassOf(String main) {
+    return main.matches(".*\\.[jw]ar") ? mainOfJar(main) : main.replaceFirst(".*/", "");
   }
 
   private static String mainOfJar(String file) {

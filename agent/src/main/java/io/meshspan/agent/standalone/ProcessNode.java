@@ -81,8 +81,9 @@ final class ProcessNode implements EvidenceHost {
     }
     if (!hasReadProfiles && !hasFailed && !program().isServer()) {
       hasReadProfiles = true;
-      var profiles = Profiles.load(setting(Profiles.SETTING), this::warnOfProfile);
-      profiled = program().namedBy(profiles, JvmLaunch.current().program());
+      String main = Program.mainClassOf(JvmLaunch.current().program());
+      var profiles = Profiles.loadFor(main, setting(Profiles.SETTING), this::warnOfProfile);
+      profiled = program().namedBy(profiles, main);
     }
     Optional<String> system = host.awaited().system(program());
     ProcessFacts facts =

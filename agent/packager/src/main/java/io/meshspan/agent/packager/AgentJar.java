@@ -28,6 +28,7 @@ import java.util.zip.ZipOutputStream;
  */
 public final class AgentJar {
   private static final String BOOT = "io/meshspan/agent/boot/";
+  private static final String RUNTIME = "meshspan/runtime/";
   private static final String SERVICES = "META-INF/services/";
 
   /** Taken with all their classes, since services and reflection lead to them. */
@@ -97,9 +98,18 @@ public final class AgentJar {
       boolean isWanted = ROOTS.matcher(name).matches() || !name.matches("(io/|module-info).*");
       if (isWanted && input.containsKey(name) && seen.add(name)) {
         Relocation relocation = new Relocation();
-        add(name, relocation.apply(input.get(name)));
+        addClass(name, relocation.apply(input.get(name)));
         pending.addAll(relocation.mentioned());
       }
+    }
+  }
+
+  private void addClass(String name, byte[] content) {
+    if (folderOf(name).equals(RUNTIME)) {
+      Desugaring.apply(content)
+          .forEach((type, file) -> output.put(RUNTIME + type + ".classdata", file));
+    } else {
+      add(name, content);
     }
   }
 
@@ -133,9 +143,7 @@ public final class AgentJar {
     if (name.matches("(net/bytebuddy(?!/jar/asm/[^/]+$)|io/meshspan/agent/weave)/.*")) {
       return "meshspan/weaver/";
     }
-    return name.matches("io/meshspan/instrumentation/(?!common/).*")
-        ? "meshspan/hooks/"
-        : "meshspan/runtime/";
+    return name.matches("io/meshspan/instrumentation/(?!common/).*") ? "meshspan/hooks/" : RUNTIME;
   }
 
   /** Replaces the file, since a running JVM may have the old one open. */
@@ -154,6 +162,7 @@ public final class AgentJar {
   private static void write(ZipOutputStream zip, String name, byte[] content) throws IOException {
     ZipEntry entry = new ZipEntry(name);
     entry.setTimeLocal(TIME);
+
     zip.putNextEntry(entry);
     zip.write(content);
   }

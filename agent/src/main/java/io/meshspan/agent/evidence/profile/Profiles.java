@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Loads the profiles. This parses YAML, so only the agent's own threads may call it. */
 public final class Profiles {
@@ -23,13 +24,29 @@ public final class Profiles {
 
   /** The profiles in these comma-separated files, then the built-in ones. */
   public static List<Profile> load(String files, Consumer<String> warnings) {
+    return load(files, warnings, text -> true);
+  }
+
+  /**
+   * Like {@link #load(String, Consumer)}, but parses only the built-in profiles that mention a
+   * class.
+   */
+  public static List<Profile> loadFor(String mainClass, String files, Consumer<String> warnings) {
+    return load(files, warnings, text -> text.contains(mainClass));
+  }
+
+  private static List<Profile> load(
+      String files, Consumer<String> warnings, Predicate<String> isWanted) {
     List<Profile> profiles = new ArrayList<>();
     for (String name : files.isBlank() ? new String[0] : files.split(",", 0)) {
       read(name.strip(), warnings).ifPresent(profiles::add);
     }
     try {
       for (String name : resource("index").lines().toList()) {
-        new ProfileReader(name, warnings).read(resource(name), true).ifPresent(profiles::add);
+        String text = resource(name);
+        if (isWanted.test(text)) {
+          new ProfileReader(name, warnings).read(text, true).ifPresent(profiles::add);
+        }
       }
     } catch (IOException e) {
       warnings.accept("Cannot read the built-in profiles (" + e + "). Check the agent's jar.");
