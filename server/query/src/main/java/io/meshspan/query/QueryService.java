@@ -261,7 +261,7 @@ public final class QueryService implements SpanAccess {
     if (required.equals(SpanPredicate.anything())) {
       scan(inRange, visitor);
     } else {
-      scanWithMargin(range, required, inRange::matches, visitor);
+      scanWithMargin(new TraceFilter(range, required), inRange::matches, visitor);
     }
   }
 
@@ -269,18 +269,17 @@ public final class QueryService implements SpanAccess {
    * Passes the traces that overlap the time range and have a span that matches the predicate.
    * Traces whose matching spans all start more than ten minutes outside the range are not found.
    */
-  public void scanOverlapping(TimeRange range, SpanPredicate required, TraceVisitor visitor) {
+  public void scanOverlapping(TraceFilter filter, TraceVisitor visitor) {
+    TimeRange range = filter.range();
     scanWithMargin(
-        range,
-        required,
+        filter,
         trace -> range.overlaps(new TimeRange(trace.startEpochNanos(), trace.endEpochNanos())),
         visitor);
   }
 
-  private void scanWithMargin(
-      TimeRange range, SpanPredicate required, Predicate<Trace> isMatch, TraceVisitor visitor) {
+  private void scanWithMargin(TraceFilter filter, Predicate<Trace> isMatch, TraceVisitor visitor) {
     scan(
-        new TraceFilter(range.widenedBy(MARGIN_NANOS), required),
+        new TraceFilter(filter.range().widenedBy(MARGIN_NANOS), filter.predicate(), filter.keys()),
         TraceVisitor.asLongAs(
             () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE,
             trace -> isMatch.test(trace) ? visitor.visit(trace) : TraceVisitor.Next.CONTINUE));

@@ -2,9 +2,9 @@ package io.meshspan.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
@@ -32,8 +32,7 @@ final class OverlappingTracesTest {
       List<TraceId> seen = new ArrayList<>();
       QueryService.of(store)
           .scanOverlapping(
-              new TimeRange(from * MINUTE, to * MINUTE),
-              SpanPredicate.anything(),
+              TraceFilter.of(new TimeRange(from * MINUTE, to * MINUTE)),
               trace -> {
                 seen.add(trace.id());
                 return TraceVisitor.Next.CONTINUE;

@@ -11,6 +11,7 @@ import io.meshspan.query.traceql.MatchedTrace;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Trace;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** One search: newest traces first, until the limit or the time limit is reached. */
 final class TempoSearch {
@@ -60,9 +62,12 @@ final class TempoSearch {
    * What a trace must match.
    *
    * @param necessary a predicate that at least one span of each matching trace satisfies
+   * @param keys accepts the span attributes that the match may read
    */
   private record Condition(
-      Function<Trace, Optional<MatchedTrace>> match, SpanPredicate necessary) {}
+      Function<Trace, Optional<MatchedTrace>> match,
+      SpanPredicate necessary,
+      Predicate<String> keys) {}
 
   private static Condition condition(QueryParameters parameters) {
     Optional<String> text = parameters.text("q");
@@ -70,7 +75,8 @@ final class TempoSearch {
     if (text.isEmpty()) {
       return new Condition(
           trace -> Optional.of(trace).filter(tagsAndDurations::matches).map(MatchedTrace::whole),
-          SpanPredicate.anything());
+          SpanPredicate.anything(),
+          TraceFilter.ALL_KEYS);
     }
     if (parameters.text("tags").isPresent()) {
       throw new InvalidParameterException(
@@ -79,7 +85,16 @@ final class TempoSearch {
     TraceQl query = QueryParameters.traceQl(text.get());
     return new Condition(
         trace -> Optional.of(trace).filter(tagsAndDurations::matches).flatMap(query::match),
-        query.requiredPredicate());
+        query.requiredPredicate(),
+        keysIn(text.get()));
+  }
+
+  /**
+   * TraceQL has no wildcard for keys, so a query spells each one out. Its parts may be quoted, and
+   * have escapes.
+   */
+  private static Predicate<String> keysIn(String query) {
+    return query.contains("\\") ? TraceFilter.ALL_KEYS : query.replace("\"", "")::contains;
   }
 
   /** Receives each match when it is found. */
@@ -91,8 +106,7 @@ final class TempoSearch {
     Deadline deadline = new Deadline(queries.scanTime());
     try {
       queries.scanOverlapping(
-          range,
-          condition.necessary(),
+          new TraceFilter(range, condition.necessary(), condition.keys()),
           TraceVisitor.asLongAs(
               () -> hasTime(deadline), trace -> visit(trace, consumer, deadline)));
     } catch (UncheckedIOException e) {
