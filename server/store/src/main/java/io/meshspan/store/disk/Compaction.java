@@ -1,5 +1,6 @@
 package io.meshspan.store.disk;
 
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -206,16 +208,12 @@ final class Compaction {
     PriorityQueue<Cursor> cursors =
         new PriorityQueue<>(
             Comparator.comparing((Cursor cursor) -> cursor.part.position()).reversed());
-    for (Segment input : inputs) {
-      // Not only the overlapping ones: an outdated sidecar must not spoil a segment.
-      List<Segment> otherInputs = new ArrayList<>(inputs);
-      otherInputs.remove(input);
-      Cursor.next(input.oldestFirst(), otherInputs).ifPresent(cursors::add);
-    }
+    Queue<Segment> unopened = new PriorityQueue<>(Comparator.comparingLong(Compaction::firstStart));
+    unopened.addAll(inputs);
     BlockCache cache = new BlockCache();
     Set<TraceId> joinedTraces = new HashSet<>();
     MergeThrottle throttle = new MergeThrottle(() -> urgency(inputs));
-    while (!cursors.isEmpty()) {
+    while (hasNext(cursors, unopened, inputs)) {
       Cursor cursor = cursors.poll();
       TraceId id = cursor.part.id();
       List<Span> spans = cursor.part.spans().get();
@@ -244,6 +242,28 @@ final class Compaction {
         Snapshot.revisedTraces(inputs)
             .filter(id -> others.stream().anyMatch(each -> each.partsOf(id) > 0))
             .toList());
+  }
+
+  /**
+   * Opens an input only when it may have the next trace: an open one holds its tables and a decoded
+   * block.
+   */
+  private static boolean hasNext(
+      Queue<Cursor> cursors, Queue<Segment> unopened, List<Segment> inputs) {
+    while (!unopened.isEmpty()
+        && (cursors.isEmpty()
+            || firstStart(unopened.peek()) <= cursors.peek().part.startEpochNanos())) {
+      Segment input = unopened.remove();
+      // Not only the overlapping ones: an outdated sidecar must not spoil a segment.
+      List<Segment> otherInputs = new ArrayList<>(inputs);
+      otherInputs.remove(input);
+      Cursor.next(input.oldestFirst(), otherInputs).ifPresent(cursors::add);
+    }
+    return !cursors.isEmpty();
+  }
+
+  private static long firstStart(Segment segment) {
+    return segment.starts().map(TimeRange::startEpochNanos).orElse(Long.MIN_VALUE);
   }
 
   /** Reaches 1 when enough segments for another merge have arrived after these inputs. */

@@ -8,6 +8,7 @@ import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AppendOutcome.Reason;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.disk.Recovery.Skipped;
+import io.meshspan.store.memtable.ChunkPool;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.segment.Segment;
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class DiskStore extends SnapshotQueries {
     List<Segment> found = segments.openAll(skipped);
     snapshot.set(
         Snapshot.of(
-            new MemTable(options.spansPerTrace()),
+            new MemTable(options.spansPerTrace(), new ChunkPool()),
             found,
             SegmentOverlaps.read(found, segments.sidecars)));
     storedCalls = new StoredCalls(segments.sidecars);
@@ -269,6 +270,7 @@ public final class DiskStore extends SnapshotQueries {
         synchronized (snapshot) {
           snapshot.updateAndGet(current -> current.flushed(written));
         }
+        frozen.release();
         for (long log : files.logs()) {
           if (log <= lastLog) {
             deletes.delete(files.log(log));

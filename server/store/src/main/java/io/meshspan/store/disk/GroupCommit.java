@@ -158,7 +158,7 @@ final class GroupCommit {
       lastFrozenLog = log.roll();
       loggedBytes = 0;
       firstArrival = Instant.MAX;
-      MemTable next = new MemTable(options.spansPerTrace());
+      MemTable next = snapshot.get().active().successor();
       snapshot.updateAndGet(current -> current.freeze(next));
       flush.run();
     } catch (IOException e) {

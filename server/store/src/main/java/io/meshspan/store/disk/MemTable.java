@@ -13,6 +13,7 @@ import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.memtable.ChunkPool;
 import io.meshspan.store.memtable.Row;
 import io.meshspan.store.memtable.RowScan;
 import io.meshspan.store.memtable.SpanRows;
@@ -42,6 +43,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,21 +53,45 @@ import java.util.stream.Stream;
 
 /** The spans that are in the log but not yet in a segment. One writer at a time, many readers. */
 final class MemTable implements TraceSource {
-  private final SpanRows rows = new SpanRows();
-  private final KnownSpans known = new KnownSpans(rows);
+  private final ChunkPool pool;
+  private final SpanRows rows;
+  private final KnownSpans known;
   private final int spansPerTrace;
 
   /** The traces in which this memtable replaces a span of another source. */
   private final Set<TraceId> revisedTraces = new LinkedHashSet<>();
 
   private final Set<TraceId> withHiddenSpans = ConcurrentHashMap.newKeySet();
+
+  /** One for each running query, and one for the store until the flush. */
+  private final AtomicInteger references = new AtomicInteger(1);
+
   private long writtenSpans;
   private long writtenTraces;
   private volatile long spans;
   private volatile long newTraces;
 
-  MemTable(int spansPerTrace) {
+  MemTable(int spansPerTrace, ChunkPool pool) {
     this.spansPerTrace = spansPerTrace;
+    this.pool = pool;
+    rows = new SpanRows(pool);
+    known = new KnownSpans(rows);
+  }
+
+  /** An empty memtable of the same store. */
+  MemTable successor() {
+    return new MemTable(spansPerTrace, pool);
+  }
+
+  /** Keeps the rows readable until {@link #release}. Returns false if they are recycled already. */
+  boolean tryRetain() {
+    return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+  }
+
+  void release() {
+    if (references.decrementAndGet() == 0) {
+      rows.recycle();
+    }
   }
 
   /** Adds a batch, skipping spans that are already here or in another source. */

@@ -50,10 +50,16 @@ abstract class SnapshotQueries implements SpanStore {
 
   abstract Sidecars sidecars();
 
+  private SnapshotLease lease() {
+    return SnapshotLease.of(this::snapshot);
+  }
+
   @Override
   public Optional<Trace> trace(TraceId id) {
-    List<Span> spans = TraceParts.join(snapshot().sources(), id);
-    return spans.isEmpty() ? Optional.empty() : Optional.of(new Trace(id, spans));
+    try (SnapshotLease lease = lease()) {
+      List<Span> spans = TraceParts.join(lease.snapshot().sources(), id);
+      return spans.isEmpty() ? Optional.empty() : Optional.of(new Trace(id, spans));
+    }
   }
 
   @Override
@@ -63,128 +69,152 @@ abstract class SnapshotQueries implements SpanStore {
 
   @Override
   public OptionalLong earliestStart() {
-    Snapshot now = snapshot();
-    return LongStream.concat(
-            now.memTables().stream().flatMapToLong(memTable -> memTable.earliestStart().stream()),
-            now.segments().stream()
-                .flatMap(segment -> segment.starts().stream())
-                .mapToLong(TimeRange::startEpochNanos))
-        .min();
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      return LongStream.concat(
+              now.memTables().stream().flatMapToLong(memTable -> memTable.earliestStart().stream()),
+              now.segments().stream()
+                  .flatMap(segment -> segment.starts().stream())
+                  .mapToLong(TimeRange::startEpochNanos))
+          .min();
+    }
   }
 
   @Override
   public void scan(TraceFilter filter, TraceVisitor visitor) {
-    MergingScan.run(snapshot(), filter, visitor);
+    try (SnapshotLease lease = lease()) {
+      MergingScan.run(lease.snapshot(), filter, visitor);
+    }
   }
 
   @Override
   public void observe(SpanProjection projection, SpanObserver observer) {
-    Snapshot now = snapshot();
-    for (MemTable memTable : now.memTables()) {
-      if (memTable.observe(projection, observer) == TraceVisitor.Next.STOP) {
-        return;
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      for (MemTable memTable : now.memTables()) {
+        if (memTable.observe(projection, observer) == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
-    }
-    for (Segment segment : now.segments()) {
-      if (segment.observe(projection, observer) == TraceVisitor.Next.STOP) {
-        return;
+      for (Segment segment : now.segments()) {
+        if (segment.observe(projection, observer) == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
     }
   }
 
   @Override
   public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
-    Snapshot now = snapshot();
-    for (MemTable memTable : now.memTables()) {
-      if (memTable.observe(projection, observer) == TraceVisitor.Next.STOP) {
-        return;
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      for (MemTable memTable : now.memTables()) {
+        if (memTable.observe(projection, observer) == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
+      OrderedTasks.run(
+          now.segments(),
+          segment -> RowAggregator.tasks(segment, projection, grouping),
+          rows -> rows.reportTo(observer));
     }
-    OrderedTasks.run(
-        now.segments(),
-        segment -> RowAggregator.tasks(segment, projection, grouping),
-        rows -> rows.reportTo(observer));
   }
 
   @Override
   public void count(
       TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
-    Snapshot now = snapshot();
-    for (MemTable memTable : now.memTables()) {
-      if (memTable.observe(SpanProjection.of(range, predicate), observer.ofSingleSpans())
-          == TraceVisitor.Next.STOP) {
-        return;
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      for (MemTable memTable : now.memTables()) {
+        if (memTable.observe(SpanProjection.of(range, predicate), observer.ofSingleSpans())
+            == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
-    }
-    CountScan scan = new CountScan(range, predicate, stepNanos, observer);
-    for (Segment segment : now.segmentsIn(range)) {
-      if (scan.run(segment) == TraceVisitor.Next.STOP) {
-        return;
+      CountScan scan = new CountScan(range, predicate, stepNanos, observer);
+      for (Segment segment : now.segmentsIn(range)) {
+        if (scan.run(segment) == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
     }
   }
 
   @Override
   public Optional<List<SeriesExtent>> extents(TimeRange range, List<String> keys) {
-    return ExtentScan.run(snapshot(), sidecars(), range, keys);
+    try (SnapshotLease lease = lease()) {
+      return ExtentScan.run(lease.snapshot(), sidecars(), range, keys);
+    }
   }
 
   @Override
   public void calls(TimeRange range, ServiceCallObserver observer) {
-    Snapshot now = snapshot();
-    TraceLocator locator = new TraceLocator(now);
-    for (MemTable memTable : now.memTables()) {
-      CallerLookup callers = new CallerLookup(id -> locator.sourcesOf(id, memTable), observer);
-      if (memTable.calls(range, callers) == TraceVisitor.Next.STOP) {
-        return;
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      TraceLocator locator = new TraceLocator(now);
+      for (MemTable memTable : now.memTables()) {
+        CallerLookup callers = new CallerLookup(id -> locator.sourcesOf(id, memTable), observer);
+        if (memTable.calls(range, callers) == TraceVisitor.Next.STOP) {
+          return;
+        }
       }
+      SplitTraces.Lazy split = new SplitTraces.Lazy(now.segments());
+      List<TraceId> continued = now.continuedTraces();
+      OrderedTasks.run(
+          now.segmentsIn(range),
+          segment -> {
+            List<Segment> overlapping = now.overlapping(segment);
+            return CallAggregator.tasks(
+                segment,
+                range,
+                new CallerSources(now.withMemTables(overlapping), split),
+                storedCalls().of(segment, overlapping, continued));
+          },
+          sums -> CallCount.report(sums, observer));
     }
-    SplitTraces.Lazy split = new SplitTraces.Lazy(now.segments());
-    List<TraceId> continued = now.continuedTraces();
-    OrderedTasks.run(
-        now.segmentsIn(range),
-        segment -> {
-          List<Segment> overlapping = now.overlapping(segment);
-          return CallAggregator.tasks(
-              segment,
-              range,
-              new CallerSources(now.withMemTables(overlapping), split),
-              storedCalls().of(segment, overlapping, continued));
-        },
-        sums -> CallCount.report(sums, observer));
   }
 
   @Override
   public Set<AttributeKey> keys(TimeRange range) {
-    Snapshot now = snapshot();
-    Set<AttributeKey> keys = new HashSet<>();
-    now.memTables().forEach(memTable -> memTable.addKeys(range, keys));
-    now.segmentsIn(range).forEach(segment -> segment.addKeys(range, keys));
-    return keys;
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      Set<AttributeKey> keys = new HashSet<>();
+      now.memTables().forEach(memTable -> memTable.addKeys(range, keys));
+      now.segmentsIn(range).forEach(segment -> segment.addKeys(range, keys));
+      return keys;
+    }
   }
 
   @Override
   public List<String> services() {
-    return operations.services(snapshot());
+    try (SnapshotLease lease = lease()) {
+      return operations.services(lease.snapshot());
+    }
   }
 
   @Override
   public List<Operation> operations(String service) {
-    return operations.of(snapshot(), service::equals).getOrDefault(service, List.of());
+    try (SnapshotLease lease = lease()) {
+      return operations.of(lease.snapshot(), service::equals).getOrDefault(service, List.of());
+    }
   }
 
   @Override
   public SortedMap<String, List<Operation>> operationsByService() {
-    return operations.of(snapshot(), service -> true);
+    try (SnapshotLease lease = lease()) {
+      return operations.of(lease.snapshot(), service -> true);
+    }
   }
 
   @Override
   public List<IncomingLink> linksTo(Set<TraceId> ids) {
-    Snapshot now = snapshot();
-    Set<IncomingLink> all = new LinkedHashSet<>();
-    now.memTables().forEach(memTable -> all.addAll(memTable.linksTo(ids)));
-    now.segments().forEach(segment -> all.addAll(segment.linksTo(ids)));
-    return List.copyOf(all);
+    try (SnapshotLease lease = lease()) {
+      Snapshot now = lease.snapshot();
+      Set<IncomingLink> all = new LinkedHashSet<>();
+      now.memTables().forEach(memTable -> all.addAll(memTable.linksTo(ids)));
+      now.segments().forEach(segment -> all.addAll(segment.linksTo(ids)));
+      return List.copyOf(all);
+    }
   }
 
   @Override
@@ -194,32 +224,40 @@ abstract class SnapshotQueries implements SpanStore {
 
   @Override
   public Optional<List<SpanRollup>> rollups(TimeRange range, int maxSize) {
-    List<SpanRollup> stored = new ArrayList<>();
-    SpanRollups others = SpanRollups.upTo(maxSize + 1);
-    BooleanSupplier isWithinLimit = () -> stored.size() + others.size() <= maxSize;
-    new RollupScan(range, stored::add, others).run(snapshot(), Segment::rollups, isWithinLimit);
-    if (!isWithinLimit.getAsBoolean()) {
-      return Optional.empty();
+    try (SnapshotLease lease = lease()) {
+      List<SpanRollup> stored = new ArrayList<>();
+      SpanRollups others = SpanRollups.upTo(maxSize + 1);
+      BooleanSupplier isWithinLimit = () -> stored.size() + others.size() <= maxSize;
+      new RollupScan(range, stored::add, others)
+          .run(lease.snapshot(), Segment::rollups, isWithinLimit);
+      if (!isWithinLimit.getAsBoolean()) {
+        return Optional.empty();
+      }
+      stored.addAll(others.toList());
+      return Optional.of(stored);
     }
-    stored.addAll(others.toList());
-    return Optional.of(stored);
   }
 
   @Override
   public List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
-    SpanRollups sums = SpanRollups.byService(names);
-    new RollupScan(range, sums::add, sums).run(snapshot(), Segment::rollups, () -> true);
-    return sums.toList();
+    try (SnapshotLease lease = lease()) {
+      SpanRollups sums = SpanRollups.byService(names);
+      new RollupScan(range, sums::add, sums).run(lease.snapshot(), Segment::rollups, () -> true);
+      return sums.toList();
+    }
   }
 
   @Override
   public List<SpanRollup> rollupsByName(TimeRange range, Predicate<String> names) {
-    List<SpanRollup> all = new ArrayList<>();
-    SpanRollups others = SpanRollups.byName();
-    new RollupScan(range, all::add, others).run(snapshot(), Segment::rollupsByName, () -> true);
-    all.addAll(others.toList());
-    Map<String, Boolean> isAccepted = new HashMap<>();
-    all.removeIf(each -> !isAccepted.computeIfAbsent(each.name(), names::test));
-    return all;
+    try (SnapshotLease lease = lease()) {
+      List<SpanRollup> all = new ArrayList<>();
+      SpanRollups others = SpanRollups.byName();
+      new RollupScan(range, all::add, others)
+          .run(lease.snapshot(), Segment::rollupsByName, () -> true);
+      all.addAll(others.toList());
+      Map<String, Boolean> isAccepted = new HashMap<>();
+      all.removeIf(each -> !isAccepted.computeIfAbsent(each.name(), names::test));
+      return all;
+    }
   }
 }

@@ -6,7 +6,6 @@ import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +43,7 @@ final class AttributeFilter {
   }
 
   /** Passes every row that has a matching attribute, and some others. */
-  static Predicate<Row> requiredBy(SpanPredicate.OnAttribute test) {
+  static RowSelector requiredBy(SpanPredicate.OnAttribute test) {
 
     long[] values =
         test.bound() instanceof ValueBound.TextIn in
@@ -52,7 +51,18 @@ final class AttributeFilter {
                 .mapToLong(text -> bits(test.key(), text))
                 .toArray()
             : new long[] {0};
-    return row -> mayHave(row, test.key()) && hasAny(row.chunk.valueFilters[row.index], values);
+    long key = bits(test.key(), "");
+    return (cursor, candidates) -> {
+      RowChunk chunk = cursor.chunk;
+      long passed = 0;
+      for (long rest = candidates; rest != 0; rest &= rest - 1) {
+        int index = cursor.groupIndex() + Long.numberOfTrailingZeros(rest);
+        if ((chunk.keyFilters[index] & key) == key && hasAny(chunk.valueFilters[index], values)) {
+          passed |= Long.lowestOneBit(rest);
+        }
+      }
+      return passed;
+    };
   }
 
   static boolean mayHave(Row row, String key) {

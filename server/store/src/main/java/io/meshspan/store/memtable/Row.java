@@ -49,6 +49,22 @@ public final class Row implements SpanCursor {
     return this;
   }
 
+  /** The index in the chunk at which this row's group begins; see {@link RowSelector}. */
+  int groupIndex() {
+    return index & -Long.SIZE;
+  }
+
+  /** Moves to the row of this group that has the lowest of these bits. */
+  Row atFirstOf(long bits) {
+    int step = groupIndex() + Long.numberOfTrailingZeros(bits) - index;
+    if (step != 0) {
+      number += step;
+      index += step;
+      span = null;
+    }
+    return this;
+  }
+
   /** The rows of a trace's spans, including hidden ones, by arrival. Moves the cursor. */
   public int[] rowsOf(TraceId id) {
     return rowsOf(rows.traces.find(id));

@@ -43,16 +43,22 @@ final class RowChunk {
   private final int[] offsets = new int[ROWS + 1];
   private volatile byte[] details = new byte[32 * ROWS];
 
-  RowChunk(long latestStart) {
-    this.latestStart = latestStart;
+  /** The bytes that are reserved for details. */
+  int capacity() {
+    return details.length;
   }
 
   void setDetails(int index, ByteWriter encoded) {
     int end = Math.addExact(offsets[index], encoded.size());
-    if (index == ROWS - 1) {
-      details = Arrays.copyOf(details, end);
-    } else if (end > details.length) {
-      details = Arrays.copyOf(details, Math.max(end, 2 * details.length));
+    if (end > details.length) {
+      int growth =
+          (int)
+              Math.min(
+                  end,
+                  (long) end
+                      * (ROWS - index)
+                      / (index + 1)); // for the remaining rows, at the mean size
+      details = Arrays.copyOf(details, Math.max(end, end + growth + end / 8));
     }
     encoded.copyTo(details, offsets[index]);
     offsets[index + 1] = end;

@@ -4,10 +4,9 @@ import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -16,7 +15,7 @@ import java.util.function.Predicate;
  */
 final class RowPredicate {
   private final SpanPredicate predicate;
-  private final Predicate<Row> onColumns;
+  private final RowSelector onColumns;
   private boolean needsDetails;
 
   RowPredicate(SpanPredicate predicate) {
@@ -26,22 +25,27 @@ final class RowPredicate {
 
   /** True for every matching row, and for some others. Decodes nothing. */
   boolean mayMatch(Row row) {
-    return onColumns.test(row);
+    return select(row, 1L << row.index) != 0;
+  }
+
+  /** Like {@link #mayMatch}, for a group of rows. */
+  long select(Row cursor, long candidates) {
+    return onColumns.select(cursor, candidates);
   }
 
   boolean matches(Row row) {
     return mayMatch(row) && (!needsDetails || predicate.test(row.span()));
   }
 
-  private Predicate<Row> compile(SpanPredicate test) {
+  private RowSelector compile(SpanPredicate test) {
     if (test instanceof SpanPredicate.All all) {
-      return firstOutcome(all.of(), false);
+      return RowSelector.allOf(all.of().stream().map(this::compile).toList());
     } else if (test instanceof SpanPredicate.Any any) {
-      return firstOutcome(any.of(), true);
+      return RowSelector.anyOf(any.of().stream().map(this::compile).toList());
     } else if (test instanceof SpanPredicate.WithRelative related) {
       return compile(related.self());
     } else if (test instanceof SpanPredicate.OnName name) {
-      return oncePer(chunk -> chunk.names, row -> name.accepts().test(row.name()));
+      return RowSelector.oncePer(chunk -> chunk.names, row -> name.accepts().test(row.name()));
     } else if (test instanceof SpanPredicate.OnService service) {
       return onResource(resource -> service.accepts().test(resource.service()));
     } else if (test instanceof SpanPredicate.OnResource resource) {
@@ -49,68 +53,42 @@ final class RowPredicate {
     } else if (test instanceof SpanPredicate.OnScope scope) {
       return onScope(scope.accepts());
     } else if (test instanceof SpanPredicate.OnKind kind) {
-      return row -> kind.accepted().contains(row.kind());
+      return RowSelector.eachRow(row -> kind.accepted().contains(row.kind()));
     } else if (test instanceof SpanPredicate.OnStatus status) {
-      return row -> status.accepted().contains(row.status());
+      return RowSelector.eachRow(row -> status.accepted().contains(row.status()));
     } else if (test instanceof SpanPredicate.OnDuration duration) {
-      return row -> duration.accepts(row.durationNanos());
+      return RowSelector.eachRow(row -> duration.accepts(row.durationNanos()));
     } else if (test instanceof SpanPredicate.OnStart start) {
-      return row -> start.range().contains(row.startEpochNanos());
+      return RowSelector.eachRow(row -> start.range().contains(row.startEpochNanos()));
     } else if (test instanceof SpanPredicate.WithoutParent) {
-      return row -> !row.chunk.hasParent[row.index];
+      return RowSelector.eachRow(row -> !row.chunk.hasParent[row.index]);
     } else if (test instanceof SpanPredicate.OnAttribute attribute) {
       return onAttribute(attribute);
     }
     needsDetails = true;
-    return row -> true;
+    return (cursor, candidates) -> candidates;
   }
 
-  /** Returns {@code outcome} if any part does, and else the opposite. */
-  private Predicate<Row> firstOutcome(List<SpanPredicate> tests, boolean outcome) {
-    List<Predicate<Row>> parts = tests.stream().map(this::compile).toList();
-    return row -> {
-      for (int i = 0; i < parts.size(); i++) {
-        if (parts.get(i).test(row) == outcome) {
-          return outcome;
-        }
-      }
-      return !outcome;
-    };
-  }
-
-  private Predicate<Row> onAttribute(SpanPredicate.OnAttribute test) {
-    Predicate<Row> any = row -> false;
+  private RowSelector onAttribute(SpanPredicate.OnAttribute test) {
+    List<RowSelector> places = new ArrayList<>();
     if (!Set.of(Place.RESOURCE, Place.SCOPE).containsAll(test.places())) {
       needsDetails = true;
-      any = AttributeFilter.requiredBy(test);
+      places.add(AttributeFilter.requiredBy(test));
     }
     if (test.places().contains(Place.RESOURCE)) {
-      any = any.or(onResource(resource -> test.test(resource.attributes())));
+      places.add(onResource(resource -> test.test(resource.attributes())));
     }
-    return test.places().contains(Place.SCOPE)
-        ? any.or(onScope(scope -> test.test(scope.attributes())))
-        : any;
+    if (test.places().contains(Place.SCOPE)) {
+      places.add(onScope(scope -> test.test(scope.attributes())));
+    }
+    return RowSelector.anyOf(places);
   }
 
-  private static Predicate<Row> onResource(Predicate<Resource> accepts) {
-    return oncePer(chunk -> chunk.resources, row -> accepts.test(row.resource()));
+  private static RowSelector onResource(Predicate<Resource> accepts) {
+    return RowSelector.oncePer(chunk -> chunk.resources, row -> accepts.test(row.resource()));
   }
 
-  private static Predicate<Row> onScope(Predicate<Scope> accepts) {
-    return oncePer(chunk -> chunk.scopes, row -> accepts.test(row.scope()));
-  }
-
-  /** Runs a test once for each distinct value of a column. */
-  private static Predicate<Row> oncePer(Function<RowChunk, int[]> column, Predicate<Row> test) {
-    BitSet tested = new BitSet();
-    BitSet accepted = new BitSet();
-    return row -> {
-      int value = column.apply(row.chunk)[row.index];
-      if (!tested.get(value)) {
-        accepted.set(value, test.test(row));
-        tested.set(value);
-      }
-      return accepted.get(value);
-    };
+  private static RowSelector onScope(Predicate<Scope> accepts) {
+    return RowSelector.oncePer(chunk -> chunk.scopes, row -> accepts.test(row.scope()));
   }
 }

@@ -92,23 +92,26 @@ public final class RowScan implements Iterator<TracePart> {
       } else if (latestUnread < range.startEpochNanos()) {
         unread = 0;
       } else {
-        readChunk();
+        readGroup();
       }
     }
     return next != null;
   }
 
-  private void readChunk() {
-    do {
-      int trace = row.at(--unread).chunk.traces[row.index];
-      if (!seenTraces.get(trace) && predicate.mayMatch(row) && row.isVisibleIn(range)) {
+  private void readGroup() {
+    int first = (unread - 1) & -Long.SIZE;
+    long all = -1L >>> (Long.SIZE - (unread - first));
+    unread = first;
+    for (long rest = predicate.select(row.at(first), all); rest != 0; rest &= rest - 1) {
+      int trace = row.at(first).atFirstOf(rest).chunk.traces[row.index];
+      if (!seenTraces.get(trace) && row.isVisibleIn(range)) {
         seenTraces.set(trace);
         TraceId id = row.traceId();
         if (hasRow(row.rowsOf(trace), relative::mayMatch) || isElsewhere.test(id)) {
           candidates.add(new TracePosition(startOf(trace, row), id));
         }
       }
-    } while (unread % RowChunk.ROWS != 0);
+    }
   }
 
   private boolean matches(TraceId id) {

@@ -18,6 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Encoded spans, in the order of their arrival. One writer at a time, many readers. */
 public final class SpanRows {
+  private static final RowChunk[] NO_CHUNKS = {};
+
   final TraceIndex traces = new TraceIndex();
   final ValueTable<String> names = new ValueTable<>();
   final ValueTable<Resource> resources = new ValueTable<>();
@@ -27,10 +29,15 @@ public final class SpanRows {
   /** The rows whose spans have a newer version in another source. */
   final Set<Integer> hidden = ConcurrentHashMap.newKeySet();
 
-  private volatile RowChunk[] chunks = {};
+  private final ChunkPool pool;
+  private volatile RowChunk[] chunks = NO_CHUNKS;
   private volatile int published;
   private int size;
   private long bytes;
+
+  public SpanRows(ChunkPool pool) {
+    this.pool = pool;
+  }
 
   /**
    * Adds a span, which readers see after {@link #publish}. If memory runs out, it adds nothing.
@@ -40,7 +47,8 @@ public final class SpanRows {
   public void add(Span span, int... replaced) {
     if (size == chunks.length * RowChunk.ROWS) {
       RowChunk[] more = Arrays.copyOf(chunks, chunks.length + 1);
-      more[chunks.length] = new RowChunk(size == 0 ? 0 : chunkOf(size - 1).latestStart);
+      more[chunks.length] = pool.take();
+      more[chunks.length].latestStart = size == 0 ? 0 : chunkOf(size - 1).latestStart;
       chunks = more;
     }
     RowChunk chunk = chunkOf(size);
@@ -52,6 +60,7 @@ public final class SpanRows {
     int trace = traces.find(span.traceId());
     chunk.traces[index] = trace < 0 ? traces.size() : trace;
     chunk.previous[index] = traces.lastRow(trace);
+    chunk.replacements[index] = 0;
     traces.add(span.traceId(), size);
     for (int row : replaced) {
       chunkOf(row).replacements[row % RowChunk.ROWS] = size;
@@ -83,6 +92,15 @@ public final class SpanRows {
     chunk.scopes[index] = scopes.add(span.scope());
     if (resources.size() + scopes.size() > before) {
       bytes += SpanHeapUsage.ofShared(span);
+    }
+  }
+
+  /** Gives the rows' memory to the pool. A cursor that moves afterwards throws. */
+  public void recycle() {
+    RowChunk[] used = chunks;
+    chunks = NO_CHUNKS;
+    for (RowChunk chunk : used) {
+      pool.give(chunk);
     }
   }
 

@@ -3,6 +3,7 @@ package io.meshspan.store.segment;
 import java.util.AbstractList;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * An unmodifiable list that computes each element when it is first read. Threads may share it if
@@ -11,8 +12,15 @@ import java.util.function.IntFunction;
 final class LazyList<T> extends AbstractList<T> implements RandomAccess {
   private final Object[] elements;
   private final IntFunction<T> source;
+  private final Predicate<T> isCached;
 
   LazyList(int size, IntFunction<T> source) {
+    this(size, element -> true, source);
+  }
+
+  /** Computes an element again for each read, unless {@code isCached} accepts it. */
+  LazyList(int size, Predicate<T> isCached, IntFunction<T> source) {
+    this.isCached = isCached;
     this.elements = new Object[size];
     this.source = source;
   }
@@ -20,12 +28,12 @@ final class LazyList<T> extends AbstractList<T> implements RandomAccess {
   @Override
   @SuppressWarnings("unchecked") // all elements are from the source
   public T get(int index) {
-    Object element = elements[index];
+    T element = (T) elements[index];
     if (element == null) {
       element = source.apply(index);
-      elements[index] = element;
+      elements[index] = isCached.test(element) ? element : null;
     }
-    return (T) element;
+    return element;
   }
 
   @Override

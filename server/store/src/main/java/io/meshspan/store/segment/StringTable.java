@@ -19,6 +19,12 @@ final class StringTable {
   private static final int HEX = 2;
   private static final int MIN_DEFLATED_BYTES = 48;
 
+  /**
+   * Names and keys. A segment keeps its table for minutes, so longer values would fill the old
+   * generation; blocks cache those.
+   */
+  private static final int MAX_CACHED_LENGTH = 128;
+
   private StringTable() {}
 
   static void write(List<String> texts, DeflateCodec codec, ByteWriter out) {
@@ -92,7 +98,8 @@ final class StringTable {
     }
     if (encoding == HEX) {
       byte[] digits = in.raw(in.varint());
-      return new LazyList<>(count, i -> prefix.concat(hex(digits, offsets[i], offsets[i + 1])));
+      return new LazyList<>(
+          count, StringTable::isShort, i -> prefix.concat(hex(digits, offsets[i], offsets[i + 1])));
     }
     int size = Math.toIntExact(in.varint());
     byte[] bytes;
@@ -104,7 +111,12 @@ final class StringTable {
     } else {
       throw new IllegalArgumentException("unknown form of strings " + encoding);
     }
-    return new LazyList<>(count, i -> prefix.concat(text(bytes, offsets[i], offsets[i + 1])));
+    return new LazyList<>(
+        count, StringTable::isShort, i -> prefix.concat(text(bytes, offsets[i], offsets[i + 1])));
+  }
+
+  private static boolean isShort(String text) {
+    return text.length() <= MAX_CACHED_LENGTH;
   }
 
   private static String hex(byte[] digits, int from, int end) {

@@ -10,7 +10,7 @@ final class TracePartIndexWriter {
   private static final int NONE = -1;
 
   private final LongList ids = new LongList();
-  private final LongList hashes = new LongList();
+
   // Open addressing: the first part of each trace.
   private int[] slots = filled(64);
 
@@ -21,7 +21,7 @@ final class TracePartIndexWriter {
   }
 
   int size() {
-    return hashes.size();
+    return ids.size() / 2;
   }
 
   /** Gives the next number to a part of this trace. */
@@ -36,8 +36,7 @@ final class TracePartIndexWriter {
     }
     ids.add(trace.high());
     ids.add(trace.low());
-    long hash = TracePartIndex.hash(trace.high(), trace.low());
-    hashes.add(hash >>> (64 - TracePartIndex.HASH_BITS) << 24 | part);
+
     int slot = slotOf(trace.high(), trace.low());
     if (slots[slot] == NONE) {
       slots[slot] = part;
@@ -82,7 +81,11 @@ final class TracePartIndexWriter {
    * trace ids.
    */
   byte[] order() {
-    long[] sorted = hashes.toArray();
+    long[] sorted = new long[size()];
+    for (int part = 0; part < sorted.length; part++) {
+      long hash = TracePartIndex.hash(ids.get(2 * part), ids.get(2 * part + 1));
+      sorted[part] = hash >>> (64 - TracePartIndex.HASH_BITS) << 24 | part;
+    }
     Arrays.sort(sorted);
     int width = IntegerColumn.width(Math.max(0, sorted.length - 1));
     ByteWriter out = new ByteWriter();

@@ -29,7 +29,7 @@ final class RowPredicateTest {
   }
 
   private static boolean mayMatch(SpanBuilder span, SpanPredicate test) {
-    SpanRows rows = new SpanRows();
+    SpanRows rows = new SpanRows(new ChunkPool());
     rows.add(span.build());
     return new RowPredicate(test).mayMatch(rows.written().at(0));
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class SpanRowsTest {
   private static final TraceId TRACE = new TraceId(1, 1);
 
-  private final SpanRows rows = new SpanRows();
+  private final SpanRows rows = new SpanRows(new ChunkPool());
 
   private static SpanBuilder span(long trace, long id, long start) {
     return Span.builder(new TraceId(1, trace), new SpanId(id), "GET").times(start, start + 1);
@@ -147,5 +148,22 @@ final class SpanRowsTest {
       }
     }
     writer.join();
+  }
+
+  @Test
+  void aRecycledChunkShowsNothingOfItsEarlierRows() {
+    ChunkPool pool = new ChunkPool();
+    SpanRows flushed = new SpanRows(pool);
+    flushed.add(span(1, 1, 10).parent(Optional.of(new SpanId(9))).build());
+    flushed.add(span(1, 1, 20).build(), 0);
+    RowChunk chunk = flushed.chunkOf(0);
+    flushed.recycle();
+
+    SpanRows next = new SpanRows(pool);
+    List<Span> spans = List.of(span(1, 2, 1).build(), span(1, 3, 2).build());
+    spans.forEach(next::add);
+
+    assertThat(next.chunkOf(0)).isSameAs(chunk);
+    assertThat(next.written().spansOf(TRACE)).isEqualTo(spans);
   }
 }
