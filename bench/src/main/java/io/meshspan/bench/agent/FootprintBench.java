@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.spi.ToolProvider;
 import picocli.CommandLine.Command;
@@ -32,25 +34,43 @@ public final class FootprintBench implements Callable<Integer> {
   @Option(names = "--aot")
   private Path aotJavaHome;
 
+  @Option(names = "--baseline", paramLabel = "JAR")
+  private Optional<Path> baseline;
+
   private final Map<String, List<Double>> rows = new LinkedHashMap<>();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (baseline.isPresent() && !Files.isRegularFile(baseline.get())) {
+      System.err.println(
+          "--baseline: "
+              + baseline.get()
+              + " is not a file; name another build's meshspan-agent.jar");
+      return 2;
+    }
+    Map<String, List<String>> variants = new LinkedHashMap<>();
+    variants.put("no agent", List.of());
+    variants.put("agent", List.of(ServiceProcess.AGENT));
+    baseline.ifPresent(
+        jar -> variants.put("baseline", List.of("-javaagent:" + jar.toAbsolutePath())));
     int closedPort;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       closedPort = free.getLocalPort();
     }
     for (int round = 0; round < rounds; round++) {
-      startAndFail("no agent", closedPort, List.of());
-      startAndFail("agent", closedPort, List.of(ServiceProcess.AGENT));
+      for (String name : variants.keySet()) {
+        startAndFail(name, closedPort, variants.get(name));
+      }
     }
     try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
-      ServiceProcess plain = ServiceProcess.start(backend.otlpHttpPort(), List.of());
-      ServiceProcess traced =
-          ServiceProcess.start(backend.otlpHttpPort(), List.of(ServiceProcess.AGENT));
+      Map<String, ServiceProcess> services = new HashMap<>();
+      for (String name : variants.keySet()) {
+        services.put(name, ServiceProcess.start(backend.otlpHttpPort(), variants.get(name)));
+      }
       Thread.sleep(SETTLED.toMillis());
-      measureMemory("no agent", plain);
-      measureMemory("agent", traced);
+      for (String name : variants.keySet()) {
+        measureMemory(name, services.get(name));
+      }
     }
     if (aotJavaHome != null) {
       compareCaches(closedPort);
