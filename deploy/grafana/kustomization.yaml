@@ -6,16 +6,5 @@ configMapGenerator:
     files: [provisioning/datasources/backends.yaml, provisioning/dashboards/folders.yaml]
   - name: grafana-dashboards
     files:
-      - dashboards/contract.json
-      - dashboards/crdt.json
-      - dashboards/dao.json
-      - dashboards/ebpf.json
       - dashboards/family.json
-      - dashboards/fl.json
-      - dashboards/ledger.json
-      - dashboards/mape_k.json
-      - dashboards/mesh.json
-      - dashboards/ml.json
       - dashboards/overview.json
-      - dashboards/raft.json
-      - dashboards/spiffe.json

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -53,28 +51,6 @@ class DashboardsTest {
                           other -> metric.name().replace('.', '_').matches(other.id() + "_.+"))
                       .containsExactly(family));
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "contract",
-        "crdt",
-        "dao",
-        "ebpf",
-        "fl",
-        "ledger",
-        "mape_k",
-        "mesh",
-        "ml",
-        "raft",
-        "spiffe"
-      })
-  void theAddressOfAFormerDashboardLeadsToItsFamily(String family) throws IOException {
-    assertThat(dashboard(family))
-        .contains("\"uid\": \"meshspan-" + family.replace('_', '-') + "\"")
-        .contains("(/d/meshspan-family?var-family=" + family + ")");
-    assertThat(dashboard("family")).contains("\"uid\": \"meshspan-family\"");
   }
 
   private static String dashboard(String name) throws IOException {
