@@ -217,8 +217,8 @@ final class Compaction {
       Cursor cursor = cursors.poll();
       TraceId id = cursor.part.id();
       List<Span> spans = cursor.part.spans().get();
-      Optional<Cursor> next = Cursor.next(cursor.rest, cursor.otherInputs);
-      next.ifPresent(cursors::add);
+      Optional<Cursor> next = Cursor.next(cursor.input, cursor.rest, cursor.otherInputs);
+      next.ifPresentOrElse(cursors::add, cursor.input::evictTables);
       if (joinedTraces.contains(id)) {
         continue;
       }
@@ -257,7 +257,7 @@ final class Compaction {
       // Not only the overlapping ones: an outdated sidecar must not spoil a segment.
       List<Segment> otherInputs = new ArrayList<>(inputs);
       otherInputs.remove(input);
-      Cursor.next(input.oldestFirst(), otherInputs).ifPresent(cursors::add);
+      Cursor.next(input, input.oldestFirst(), otherInputs).ifPresent(cursors::add);
     }
     return !cursors.isEmpty();
   }
@@ -278,10 +278,12 @@ final class Compaction {
   }
 
   /** The current trace part of a segment, and an iterator over the remaining ones. */
-  private record Cursor(TracePart part, Iterator<TracePart> rest, List<Segment> otherInputs) {
-    static Optional<Cursor> next(Iterator<TracePart> rest, List<Segment> otherInputs) {
+  private record Cursor(
+      Segment input, TracePart part, Iterator<TracePart> rest, List<Segment> otherInputs) {
+    static Optional<Cursor> next(
+        Segment input, Iterator<TracePart> rest, List<Segment> otherInputs) {
       return rest.hasNext()
-          ? Optional.of(new Cursor(rest.next(), rest, otherInputs))
+          ? Optional.of(new Cursor(input, rest.next(), rest, otherInputs))
           : Optional.empty();
     }
   }

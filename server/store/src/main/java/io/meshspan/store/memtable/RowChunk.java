@@ -1,15 +1,13 @@
 package io.meshspan.store.memtable;
 
-import io.meshspan.store.bytes.ByteWriter;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 
 /** The columns of consecutive rows. */
 final class RowChunk {
   static final int ROWS = 256;
 
   /** What the columns take for each row, without its details. */
-  static final int ROW_BYTES = 6 * Long.BYTES + 7 * Integer.BYTES + 4;
+  static final int ROW_BYTES = 6 * Long.BYTES + 9 * Integer.BYTES + 4;
 
   final long[] ids = new long[ROWS];
   final long[] parents = new long[ROWS];
@@ -40,31 +38,12 @@ final class RowChunk {
   /** The latest start in this chunk and all before it. */
   volatile long latestStart;
 
-  private final int[] offsets = new int[ROWS + 1];
-  private volatile byte[] details = new byte[32 * ROWS];
-
-  /** The bytes that are reserved for details. */
-  int capacity() {
-    return details.length;
-  }
-
-  void setDetails(int index, ByteWriter encoded) {
-    int end = Math.addExact(offsets[index], encoded.size());
-    if (end > details.length) {
-      int growth =
-          (int)
-              Math.min(
-                  end,
-                  (long) end
-                      * (ROWS - index)
-                      / (index + 1)); // for the remaining rows, at the mean size
-      details = Arrays.copyOf(details, Math.max(end, end + growth + end / 8));
-    }
-    encoded.copyTo(details, offsets[index]);
-    offsets[index + 1] = end;
-  }
+  // Where each row's details are. Rows share a page, except for large ones.
+  final byte[][] pages = new byte[ROWS][];
+  final int[] offsets = new int[ROWS];
+  final int[] lengths = new int[ROWS];
 
   ByteBuffer details(int index) {
-    return ByteBuffer.wrap(details, offsets[index], offsets[index + 1] - offsets[index]);
+    return ByteBuffer.wrap(pages[index], offsets[index], lengths[index]);
   }
 }

@@ -7,6 +7,7 @@ import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.EnumCodes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -20,6 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class SpanRows {
   private static final RowChunk[] NO_CHUNKS = {};
 
+  /** Larger details get their own array, so that little of a page stays unused. */
+  private static final int MAX_PAGED_BYTES = ChunkPool.PAGE_BYTES / 4;
+
   final TraceIndex traces = new TraceIndex();
   final ValueTable<String> names = new ValueTable<>();
   final ValueTable<Resource> resources = new ValueTable<>();
@@ -30,6 +34,8 @@ public final class SpanRows {
   final Set<Integer> hidden = ConcurrentHashMap.newKeySet();
 
   private final ChunkPool pool;
+  private final List<byte[]> pages = new ArrayList<>();
+  private int pageEnd = ChunkPool.PAGE_BYTES;
   private volatile RowChunk[] chunks = NO_CHUNKS;
   private volatile int published;
   private int size;
@@ -54,7 +60,7 @@ public final class SpanRows {
     RowChunk chunk = chunkOf(size);
     int index = size % RowChunk.ROWS;
     bytes += RowChunk.ROW_BYTES + span.name().length() + codec.encode(span);
-    chunk.setDetails(index, codec);
+    setDetails(chunk, index);
     setColumns(span, chunk, index);
     setShared(span, chunk, index);
     int trace = traces.find(span.traceId());
@@ -66,6 +72,24 @@ public final class SpanRows {
       chunkOf(row).replacements[row % RowChunk.ROWS] = size;
     }
     size++;
+  }
+
+  private void setDetails(RowChunk chunk, int index) {
+    int length = codec.size();
+    chunk.lengths[index] = length;
+    if (length > MAX_PAGED_BYTES) {
+      chunk.pages[index] = codec.toBytes();
+      chunk.offsets[index] = 0;
+      return;
+    }
+    if (pageEnd + length > ChunkPool.PAGE_BYTES) {
+      pages.add(pool.takePage());
+      pageEnd = 0;
+    }
+    chunk.pages[index] = pages.get(pages.size() - 1);
+    chunk.offsets[index] = pageEnd;
+    codec.copyTo(chunk.pages[index], pageEnd);
+    pageEnd += length;
   }
 
   private static void setColumns(Span span, RowChunk chunk, int index) {
@@ -102,6 +126,8 @@ public final class SpanRows {
     for (RowChunk chunk : used) {
       pool.give(chunk);
     }
+    pages.forEach(pool::givePage);
+    pages.clear();
   }
 
   public void publish() {

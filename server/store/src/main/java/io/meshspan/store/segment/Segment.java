@@ -213,6 +213,13 @@ public final class Segment implements TraceSource {
     }
   }
 
+  /** Frees the cached tables. A later query reads them again. */
+  public void evictTables() {
+    synchronized (codec) {
+      tables.clear();
+    }
+  }
+
   private SegmentTables readTables() {
     return corruptionDetector.shared(
         "tables",

@@ -166,4 +166,20 @@ final class SpanRowsTest {
     assertThat(next.chunkOf(0)).isSameAs(chunk);
     assertThat(next.written().spansOf(TRACE)).isEqualTo(spans);
   }
+
+  @Test
+  void keepsDetailsOfAnySizeAcrossPages() {
+    List<Span> spans =
+        IntStream.range(1, 300)
+            .mapToObj(
+                i ->
+                    span(1, i, i)
+                        .attributes(List.of(Attribute.of("text", "x".repeat(i * 131))))
+                        .build())
+            .toList();
+
+    spans.forEach(rows::add);
+
+    assertThat(rows.written().spansOf(TRACE)).isEqualTo(spans);
+  }
 }
