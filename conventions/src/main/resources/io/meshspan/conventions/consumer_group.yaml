@@ -425,6 +425,11 @@ groups:
     title: Consumer stuck
     brief: >-
       A consumer group's committed offset has not advanced for two minutes, although it has lag.
+    note: >-
+      Also reported if the members keep crashing. A group that commits rarely may wait 2.5 times as
+      long as its baseline. It is a hint until that baseline is known, or if the partition gets no
+      further records. A partition is not reported while its member is also 30 s behind on another
+      one that advances.
     check: >-
       Look for a poison-pill record or a hung call in the consumer. With Meshspan's agent, its node
       page shows errors and stuck threads; otherwise use its log and a thread dump.
@@ -449,6 +454,10 @@ groups:
     title: Consumer lag growing
     brief: >-
       A consumer group consumes more slowly than records arrive, and its lag is at least 30 seconds.
+    note: >-
+      The backlog of the group or of one member must grow four times in a row, over about 2 minutes.
+      During an import, with over three times the usual records and faster reading, lag may reach
+      1.5 times its learned peak. An import that is not learned yet is a hint below 10 minutes.
     check: >-
       Check what the consumers wait for while they process a record. Add consumers if the group has
       more partitions than members.
@@ -473,6 +482,10 @@ groups:
     brief: >-
       A consumer group that was active has had no members for two minutes, and records keep
       arriving.
+    note: >-
+      A batch consumer may stay away twice as long as usual. It is a hint if the group was seen for
+      under 45 s (12 s when a watcher starts), left after working off a backlog, pauses for an hour
+      or more, or was replaced by another group. Groups that were inactive for 24 hours are ignored.
     check: >-
       Check that the consumers are running and can authenticate. If the group is no longer needed,
       delete it.
@@ -496,6 +509,10 @@ groups:
     builds_up: true
     title: Rebalance storm
     brief: Members of a consumer group keep leaving and rejoining.
+    note: >-
+      Needs 3 late polls or late rebalances in 20 minutes, 3 missed session timeouts in 10 minutes,
+      6 leaves within 20 s of joining in 5 minutes, or 10 requests for a new assignment in 5
+      minutes. A watcher cannot see the reason, and needs 4 rejoins in 6 minutes.
     check: >-
       If the member exceeds max.poll.interval, fetch fewer records per poll or raise the interval.
       Otherwise look for crashes, GC pauses and lost connections.
@@ -513,6 +530,9 @@ groups:
     follows: [backlog]
     title: Records deleted unread
     brief: Records were deleted before a consumer group had committed them.
+    note: >-
+      The group must have been active in the last 24 hours. It is a hint if the records were deleted
+      before the next commit was due.
     check: >-
       Increase the topic's retention, and find out why the group lagged. The lost records must be
       produced again.
@@ -530,6 +550,10 @@ groups:
     severity: warning
     title: Consumer offsets reset
     brief: A consumer group's committed offsets moved backward, so it reprocesses records.
+    note: >-
+      A hint that stays open for 5 minutes. It ignores up to 10 records of a partition, recreated
+      topics, a change of coordinator, and groups that were reset twice in 50 hours. It misses a
+      consumer that seeks back and catches up between two reports.
     check: >-
       If the reset was unintended, stop the consumers and look for duplicate side effects. Check
       their seek calls and their offset reset policy.
@@ -548,6 +572,12 @@ groups:
     severity: critical
     title: Acknowledged writes lost
     brief: The new leader of a partition or a consensus group is missing committed writes.
+    note: >-
+      For a partition, the start of the leader's epoch is compared with earlier high watermarks, and
+      the alert lasts 5 minutes. That misses the old leader's last 5 s, internal topics, and losses
+      while the backend restarts. For a consensus group, it is reported after the new leader's first
+      10 s, and is a hint unless another server still reports the later epoch. It is missed if the
+      new epoch is higher.
     check: >-
       Look for an unclean leader election, or a data directory that was wiped, truncated or not
       mounted. Back up the other replicas before they rejoin, because they then truncate their logs.
@@ -567,6 +597,8 @@ groups:
     title: Open transaction blocking consumers
     brief: >-
       A consumer group has been blocked for two minutes at the first record of an open transaction.
+    note: >-
+      Names the transactional ID, or the topic if no coordinator reports the transaction.
     check: >-
       Restart the transaction's producer, which aborts it. A shorter transaction timeout limits such
       waits.

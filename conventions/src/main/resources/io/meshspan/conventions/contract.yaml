@@ -190,6 +190,10 @@ groups:
     brief: >-
       Calls to a function revert far more often than its baseline. The subject is the sender, or the
       function if most senders are affected.
+    note: >-
+      A client's reverts must be at most a minute apart. An error that is common needs a longer
+      streak: about 4 calls at a baseline of 1 %, and 8 at 10 %. A successful gas estimate ends only
+      a streak of reverted estimates.
     check: Read the revert reason, and look for a recent change to the contract's parameters.
     next: >-
       Read the revert reason in a failed trace of {subject}, and compare the call with the
@@ -207,6 +211,8 @@ groups:
     brief: >-
       A sender's gas limit is far below what the function usually uses, or a client keeps running
       out of gas.
+    note: >-
+      A client is reported after three such transactions in a row.
     check: Check the sender's gas estimate.
     next: Raise the gas limit that {subject} sets, or estimate gas for each call.
     evidence:

@@ -422,6 +422,9 @@ groups:
     title: Nonce gap
     brief: >-
       A client's transactions wait for an earlier nonce that the node rejected or never received.
+    note: >-
+      A transaction is late after three times the baseline wait for a receipt, and at least 4 s.
+      Before the third receipt, the limit is 54 s.
     check: >-
       Send a transaction with the missing nonce. Reset the nonce counter whenever a submission
       fails.
@@ -438,6 +441,9 @@ groups:
     brief: >-
       A transaction is underpriced and blocks its account's later transactions, or the node keeps
       rejecting the fee.
+    note: >-
+      Underpriced means below half of the latest fee in a receipt or a reply to `eth_gasPrice`.
+      Rejections are a hint for a minute while the client raises its fee.
     check: >-
       Resend it with the same nonce and a higher fee. Get fees from the node instead of hard-coding
       them.
@@ -453,6 +459,8 @@ groups:
     severity: critical
     title: Transaction stuck
     brief: A transaction has had no receipt for far longer than usual, and the spans show no reason.
+    note: >-
+      Needs a wait of 2 minutes, and ten times the baseline.
     check: >-
       Compare its fee with the current base fee. Check that the node is in sync and still has the
       transaction.
@@ -471,6 +479,8 @@ groups:
     brief: >-
       Threads concurrently send different transactions with the same nonce, and the node keeps only
       one.
+    note: >-
+      The two transactions must be sent within 2 s, by one process.
     check: Take an account's nonces from one counter, or send from one thread.
     next: >-
       Resend the rejected transaction, and make the threads of {subject} take nonces from one

@@ -566,6 +566,9 @@ groups:
     explains: [reconcile-loop]
     title: Reconcile loop
     brief: A controller's own writes keep triggering the next reconciliation of a resource.
+    note: >-
+      Needs 20 reconciliations in a row, over at least 3 s. Steps of 10 s or more may be a rollout,
+      and are a hint until the 100th.
     check: >-
       Compare two versions of the written resource. Look for a timestamp, a random value, or a list
       whose order changes.
@@ -583,6 +586,8 @@ groups:
     explains: [contested-resource]
     title: Controller conflict
     brief: A controller keeps overwriting fields that another writer keeps setting.
+    note: >-
+      Needs 10 overwrites over at least 3 s, each less than 3 minutes after the last.
     check: >-
       Decide which of them owns the fields, and remove the fields from the other one's desired
       state.
@@ -601,6 +606,8 @@ groups:
     title: Retries exhausted
     brief: >-
       A controller has given up on a resource until its next change or scheduled reconciliation.
+    note: >-
+      Ends when the resource succeeds or is deleted, or the operator stops.
     check: >-
       The controller's log has the error message. Fix the cause, then update the resource to trigger
       a reconciliation.
@@ -620,6 +627,11 @@ groups:
     brief: >-
       A reconciliation runs far longer than others did, and holds a thread that other resources
       need.
+    note: >-
+      Needs 2 minutes, or 5 s while the queue is blocked. It must also take twice as long as the
+      longest recent success, or 30 minutes. It is a hint in its first minute, or if a similar run
+      succeeded at the same time of an earlier day. After two similar successes within 22 days, it
+      is not reported.
     check: >-
       Look for a call without a timeout; the node page shows stuck threads. Requeue the resource
       instead of blocking in the reconciler.

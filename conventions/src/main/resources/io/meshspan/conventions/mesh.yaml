@@ -806,6 +806,11 @@ groups:
     follows: [crash]
     title: Node not reporting
     brief: A node sends no spans, while its peers still do or cannot reach it.
+    note: >-
+      A node is watched from 15 s after its start. A replica must also have missed 15 s and 20
+      requests. It is then reported only if calls go unanswered, or if its service has not scaled
+      for a day. Jobs, and pods in a mesh of 100 pods or more, count as scaled down. A member is
+      awaited for 24 hours, and a replica for 5 minutes.
     check: Check its process, its host, and its connection to the backend.
     next: >-
       Check that the process and host of {subject} are up. If they are, check its connection to the
@@ -822,6 +827,10 @@ groups:
     brief: >-
       A whole cluster or service has stopped sending spans without a graceful shutdown. Either it is
       down, or the telemetry pipeline is broken.
+    note: >-
+      With heartbeats, it fires after 1 minute. Without them, a service must be silent for 3
+      minutes, for 600 expected requests, and for twice its longest idle time of the last one to two
+      weeks. It must have served 300 requests over 2 minutes before.
     check: >-
       Check that the processes are running. If they are, check their exporters' logs, the Collector,
       and the backend's Ingest view. If they were decommissioned, run "meshspan forget" with the
@@ -839,6 +848,10 @@ groups:
     follows: [crash]
     title: Node crashed
     brief: A node's process exited without a graceful shutdown.
+    note: >-
+      Without announced shutdowns, a new `service.version` or `k8s.pod.uid` counts as a deployment.
+      After a downtime below 30 s, the finding stays open for a minute, so that Prometheus and
+      Alertmanager see it. From the third crash in a row, it stays open for 6 minutes.
     check: >-
       With Meshspan's agent, the node page shows its last error. If there is none, look for the OOM
       killer, a failed liveness probe, or a JVM crash log (hs_err_pid).
@@ -856,6 +869,10 @@ groups:
     title: Process paused
     brief: >-
       A node's process was paused: its connections stayed open, but it did not respond.
+    note: >-
+      Needs a reported pause of 3 s (`min-silence`), or pauses that fill a third of 20 s. Without
+      reports, it is inferred from operations that last through a gap in the node's spans, or from
+      unanswered callers.
     check: Look for long GC pauses, swapping, CPU throttling or a suspended VM.
     next: >-
       Check the GC log of {subject} at that time. If it shows no long pause, check the host for CPU
@@ -870,6 +887,10 @@ groups:
     follows: [downtime, isolation, latency, pressure]
     title: Slow replica
     brief: A replica serves an operation much more slowly than its peers and its baseline.
+    note: >-
+      In a ring, peers must wait 100 ms or more in 8 of 10 seconds. The wait must be five times the
+      coordinator's median, and twice that for most other nodes of the data center. With only one
+      waiting peer, it is a hint.
     check: Compare its traces with another replica's, and check its host.
     next: >-
       Compare the CPU, GC and disk of {subject} with a healthy replica's. Take it out of rotation if
@@ -885,6 +906,12 @@ groups:
     precision: 15
     title: Slow service
     brief: A service's self time (time outside its downstream calls) is far above its baseline.
+    note: >-
+      A request is slow at twice the baseline's p90, and 50 ms above it (`min-slowdown`). A tenth of
+      the requests must be slow for 8 s, or 3 % if they share a tenant, zone or version. A process's
+      first minute and long polls do not count. It is a hint below 200 ms unless whole requests are
+      slow, and very likely after 30 s. It ends after 15 normal seconds, or becomes the baseline
+      after an hour.
     check: Open a slow trace. Check the service's CPU, GC, locks, thread pools and connection pools.
     next: >-
       Open a slow trace of {subject} to see where the self time goes. Then profile it, or take a
@@ -900,6 +927,10 @@ groups:
     precision: 15
     title: Slow calls
     brief: Calls take much longer as measured by the client than by the server.
+    note: >-
+      As for `slow-service`, with a margin of 25 ms. The side whose other calls are also slow is
+      named, or else the link. A link that adds less than 500 ms needs 20 s and 7 calls; twice that
+      if the callee's other callers are healthy.
     check: >-
       Check the network and any proxies between client and server, and whether a named service is
       short of CPU or threads.
@@ -917,6 +948,8 @@ groups:
     precision: 15
     title: Slow dependency
     brief: An untraced database, broker or server responds much more slowly than its baseline.
+    note: >-
+      As for `slow-service`, with a margin of 25 ms. Queries of batch jobs are not timed.
     check: Check its load, its locks and the query plan of the named statement.
     next: Check the load and locks on {subject}. If the slow call is a query, check its plan.
 
@@ -932,6 +965,11 @@ groups:
     brief: >-
       A service's error rate is far above its baseline, is over a third from its first span, or
       spikes repeatedly. No other service causes it. 4xx responses do not count.
+    note: >-
+      A rise must last 8 s. Without a baseline, it takes 8 requests if all fail, and about 140 if
+      half do. Spikes need 3 bursts of 3 failures, at most 5 minutes apart. An operation that always
+      failed is a hint below 2 % of its service's requests. Failures become the baseline after a
+      day.
     check: >-
       Read the error, open a failed trace, and check what was deployed or migrated.
     next: >-
@@ -949,6 +987,8 @@ groups:
     precision: 15
     title: Dependency failing
     brief: An untraced server returns errors, or a database returns errors to several services.
+    note: >-
+      If a database rejects the statements of only one service, that service is named instead.
     check: >-
       Read the error, and check the dependency's log or status page.
     next: Look up the error in the log or on the status page of {subject}.
@@ -965,6 +1005,8 @@ groups:
     title: No response
     brief: >-
       Calls time out, lose their connection, or fail before they reach the service.
+    note: >-
+      It becomes very likely after 90 s, since the service may be restarting.
     check: >-
       Check that it is up and reachable. If callers cannot get a connection, check their connection
       pools too.
@@ -982,6 +1024,9 @@ groups:
     builds_up: true
     title: Queue delay
     brief: Messages wait in the queue much longer than the baseline.
+    note: >-
+      As for `slow-service`, with a margin of 1 s. A backlog that begins with twice the usual
+      messages counts as a batch, and is not reported.
     check: Check that all consumers are running, and their processing time per message.
     next: >-
       Check that all consumers of {subject} are running, and whether their processing time per
@@ -1022,6 +1067,9 @@ groups:
     brief: >-
       No watcher has been able to read a cluster for 15 seconds, or the last one has been silent for
       over two minutes. It is a hint while agents report from the cluster.
+    note: >-
+      Ends when any watcher reads the cluster again. After the last watcher's graceful shutdown, the
+      cluster's findings end within 3 minutes.
     check: >-
       Check that the watcher is running, and read its log. Check its credentials, its network path
       to the cluster, and that the cluster is up.
@@ -1040,6 +1088,8 @@ groups:
     precision: 10
     title: Data directory failed
     brief: A node has taken a data directory offline, because it is full or returns I/O errors.
+    note: >-
+      Stays open until the restarted node can use the directory, or no longer has it.
     check: Free up space, or repair the disk. Then restart the node.
     next: >-
       Check the failed directory's volume on {subject} for free space and I/O errors. Fix it, then
@@ -1056,6 +1106,11 @@ groups:
     precision: 86400
     title: Disk filling up
     brief: At the current rate, a node's data directory will be full within an hour.
+    note: >-
+      Either free space has fallen for 15 s to its lowest in 18 minutes, and runs out within 2
+      minutes. Or it is below 20 %, and its low point has fallen in three periods of 6 minutes. A
+      fall that has ended harmlessly twice is a hint until 10 minutes are left. A compaction that
+      fits is ignored until 2 minutes are left; a reassignment is not.
     check: Reduce retention, move data to other nodes, or expand the volume.
     next: Free up space on {node}, or expand its volume.
     evidence:
@@ -1071,6 +1126,8 @@ groups:
     causes: [disconnect, isolation]
     title: Handshakes failing
     brief: Nodes have rejected a peer's credentials or certificate for ten seconds.
+    note: >-
+      Names the rejected node, or the rejecting one if it rejects several peers.
     check: >-
       Compare the named node's password, certificate, trust store and clock with those of its
       peers.
@@ -1090,6 +1147,9 @@ groups:
     brief: >-
       A node's certificate has less than 14 days and less than a sixth of its lifetime left, or has
       expired.
+    note: >-
+      For a lifetime of up to 7 days, it is a hint until a twentieth is left. A certificate is seen
+      at its listener's next connection. CA certificates are not checked.
     check: >-
       Renew the certificate, and make the node reload it. Existing connections survive the expiry;
       new ones fail.
@@ -1109,6 +1169,9 @@ groups:
     explains: [cut, drop, schema-disagreement]
     title: Network partition
     brief: Two groups of nodes are up, but cannot connect to each other.
+    note: >-
+      Needs failures on two links or more, and no contact between the sides. Both sides must reach
+      the backend. A restarted node has a minute to reach its first peer.
     check: Check firewalls and routes between the groups.
     next: >-
       Test connectivity between {nodes} and the rest of {cluster}, and check for recent firewall or
@@ -1136,6 +1199,8 @@ groups:
     explains: [routing-loop, cut, delay]
     title: Lossy link
     brief: A link loses messages.
+    note: >-
+      Needs 3 lost messages, and a fifth of the link's messages within 16 s, or a node's own report.
     check: Check for congestion, and the error counters of both network interfaces.
     next: >-
       Measure packet loss between {nodes}, and check the error counters of their network interfaces.
@@ -1149,6 +1214,9 @@ groups:
     explains: [routing-loop]
     title: Slow link
     brief: A link's latency is far above its baseline, in both directions.
+    note: >-
+      For 2 s, messages must take twice the baseline plus 60 ms. The baseline comes from the link's
+      first 20 messages.
     check: Check for congestion or a changed route between the two nodes.
     next: Measure the round-trip time between {nodes}, and check for congestion or a changed route.
 
@@ -1172,6 +1240,9 @@ groups:
     title: Clock skew
     brief: >-
       A node's clock is skewed: its spans are out of order with their parents on other nodes.
+    note: >-
+      Also reported for a clock that is minutes from the backend's. In a ring, it needs an offset of
+      100 ms more than a message takes.
     check: Check its time synchronization (NTP).
     next: Check that NTP is running and synchronized on the host of {subject}.
 
@@ -1213,6 +1284,8 @@ groups:
     causes: [backlog]
     title: Client throttled
     brief: A quota has throttled a client for 45 seconds.
+    note: >-
+      One delay counts for at most 5 minutes, even if the client disconnects.
     check: >-
       Raise the quota of the client or its user, or find out why it needs more. Silence the finding
       if the limit is intended.
@@ -1247,6 +1320,9 @@ groups:
     lag: 15
     title: Request handlers saturated
     brief: Requests have queued for a node's handler threads for 15 seconds.
+    note: >-
+      In 8 of 10 samples, the oldest request has waited 100 ms, or the queue is 90 % full. A node's
+      shutdown and its first 30 s do not count.
     check: >-
       Check the node's CPU and disks, and which clients have added load. Its node page shows stuck
       handlers. Add handler threads if the CPUs are idle.

@@ -223,6 +223,9 @@ groups:
     causes: [latency]
     title: Repeated model loading
     brief: A process keeps reloading one model, and spends more time on that than on inference.
+    note: >-
+      Needs 5 reloads in a row, each of at least 5 ms. It is a hint for 30 s, or for 5 minutes at
+      startup if the model's name is only a version.
     check: Load the model once, and share it between requests.
     next: Make {node} load the model once and share it between requests.
 
@@ -236,6 +239,10 @@ groups:
     title: Slow inference on larger inputs
     brief: >-
       A model's inference latency has risen, and its inputs are much larger than their baseline.
+    note: >-
+      15 of 20 inferences must take three times the median for their batch size, and 5 ms more.
+      Their inputs must exceed twice the baseline's p90. It needs about 40 earlier inferences, is a
+      hint for 30 s, and becomes the baseline after 15 minutes.
     check: Find the caller in the traces. Truncate or split its inputs.
     next: Find the caller that sends the large inputs to {node}, and truncate or split them.
 
@@ -247,6 +254,8 @@ groups:
     causes: [latency]
     title: Inference contention
     brief: A model's inference latency has risen, and its concurrency is far above its baseline.
+    note: >-
+      As for `larger-inputs`, with the number of concurrent inferences instead of the size.
     check: Limit the concurrent inferences or the engine's threads, batch the inputs, or add capacity.
     next: Limit the number of concurrent inferences on {node}.
 
@@ -258,6 +267,8 @@ groups:
     causes: [errors]
     title: Oversized model input
     brief: Inferences fail, but only for inputs that are larger than any that succeeded.
+    note: >-
+      Needs 3 failures, and is a hint for 30 s.
     check: Compare ml.input.shape with the model's limit. Truncate or split the inputs.
     next: Truncate or split inputs on {node} that exceed the model's limit.
 

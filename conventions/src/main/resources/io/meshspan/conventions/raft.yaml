@@ -509,6 +509,8 @@ groups:
     title: Slow Raft log writes
     brief: >-
       A follower or leader persists the Raft log much more slowly than its peers and its baseline.
+    note: >-
+      Several writes in a row must take twice as long as the baseline and as the peers, plus 50 ms.
     check: Check the latency of its disk, and what else writes to it.
     next: Check disk latency on {subject}, and what else writes to that disk.
     sentence: >-
@@ -526,6 +528,9 @@ groups:
     follows: [downtime, isolation]
     title: Leader elections failing
     brief: Leader elections keep failing, so the group has no leader.
+    note: >-
+      Needs 3 failed candidacies in rising terms, without a commit. One isolated server also loses
+      elections, so there must be a sign that the others have no leader either.
     check: >-
       Check that a quorum of servers is up and connected, and that election timeouts exceed the
       round-trip time.
@@ -543,6 +548,9 @@ groups:
     title: No leader
     brief: >-
       A consensus group has had no leader or no quorum for several seconds, so it accepts no writes.
+    note: >-
+      The default is 5 s (`no-leader-for`). If most voters have no agent, no node may have heard a
+      leader for 10 s.
     check: Start or reconnect the missing servers; a quorum needs more than half of the group.
     next: Start or reconnect the missing voters of {cluster} until a majority is up.
     evidence:
@@ -631,6 +639,11 @@ groups:
     title: Slow disk
     brief: >-
       A server's flushes, appends or reads have been slow for several seconds, or keep stalling.
+    note: >-
+      A read is slow from 500 ms, and a flush must also take five times its baseline. Slowness must
+      last 4 s, or 20 s if most peers are slow too. Three operations of 1 s within 5 minutes also
+      count, as does one of 5 s. A commit log's sync that delays no write is a hint, unless it takes
+      30 s or repeats within 3 minutes.
     check: Check the latency of its disk, the file system's journal, and what else uses the disk.
     next: Check disk latency and utilization on {subject}, and what else uses that disk.
     evidence:

@@ -998,6 +998,9 @@ groups:
     brief: >-
       The controller has missed a broker's heartbeats, or a watcher sees that a broker with replicas
       is missing. The broker did not announce a shutdown.
+    note: >-
+      It is a hint for a broker without the agent that no traced partition misses. A watcher waits
+      30 s if it did not see how the broker left, and `--restart-time` after a graceful shutdown.
     check: Check that the broker is up and can reach the active controller, and look for GC pauses.
     next: Check that {subject} is up and can reach the active controller.
     evidence:
@@ -1017,6 +1020,9 @@ groups:
     brief: >-
       Records have waited five seconds for an in-sync follower, or too few replicas are in sync.
       Producers with acks=all wait or fail.
+    note: >-
+      Names the leader if several followers lag behind it, or its disk is slow. Otherwise it names
+      the follower, which may be wrong if only one pair lags.
     check: Check the named broker's disk, network and request threads.
     next: >-
       Check the disk, network and request handlers of {subject}. Do not restart other brokers until
@@ -1035,6 +1041,9 @@ groups:
     lag: 15
     title: Partitions offline
     brief: Partitions have had no leader for five seconds.
+    note: >-
+      Each broker's metadata may be stale, so the count is the median among the brokers that are not
+      fenced.
     check: >-
       Start a broker that was an in-sync replica of these partitions. An unclean leader election
       loses records.
@@ -1056,6 +1065,9 @@ groups:
     brief: >-
       Partitions are under-replicated because of one broker: a lagging follower, or a leader that is
       too slow for its followers.
+    note: >-
+      After a restart or an attach, a broker gets 30 minutes to catch up, and more while it rejoins
+      an ISR every 10 minutes. A watcher needs 15 s for a running follower.
     check: >-
       Check the named broker's disk and network. Do not restart another broker until it has caught
       up.
@@ -1092,6 +1104,9 @@ groups:
     explains: [degraded-server]
     title: Record batches too large
     brief: A client's record batches have been rejected as too large for 30 seconds.
+    note: >-
+      A batch that the producer splits counts only if the partition then accepts nothing from that
+      client for 10 s.
     check: >-
       Raise the topic's size limit, or make the client's records or batches smaller. The rejected
       records are not stored.

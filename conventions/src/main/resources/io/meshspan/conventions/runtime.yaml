@@ -1082,6 +1082,10 @@ groups:
     precision: 60
     title: Startup failure
     brief: A node's process exits with an error during startup, or is in a crash loop.
+    note: >-
+      Startup means the node's first 20 s, or its first 5 minutes twice in a row. For a program that
+      was never seen as a server, it is a hint until the third failure. It ends after a clearly
+      longer run, or an hour after the last attempt.
     check: >-
       Fix the cause that its last error names, and start it again. The node page shows the stack
       trace.
@@ -1096,6 +1100,8 @@ groups:
     severity: warning
     title: Restart loop
     brief: A server keeps shutting down gracefully and restarting, unlike its peers.
+    note: >-
+      A hint. Needs 3 more restarts than each peer within 10 minutes.
     check: >-
       Check what stops it, such as a liveness probe, an operator or a supervisor that sends SIGTERM.
     next: >-
@@ -1127,6 +1133,8 @@ groups:
     precision: 15
     title: Disk I/O hung
     brief: A file operation does not return.
+    note: >-
+      15 s are enough if its effects have a finding.
     check: Check the node's volumes, the NFS server if there is one, and the kernel log.
     next: Check the kernel log on the host of {node} for I/O errors or an unresponsive mount.
     evidence:
@@ -1143,6 +1151,8 @@ groups:
     title: Resource exhausted
     brief: >-
       A process has run out of memory (OutOfMemoryError), threads, file descriptors or disk space.
+    note: >-
+      A peer's error, as in an `SQLException`, does not count.
     check: >-
       Find what uses the resource, or raise its limit. The node page shows the stack trace. Then
       restart the node.
@@ -1162,6 +1172,8 @@ groups:
     precision: 15
     title: Threads stuck
     brief: Threads are blocked on one lock or wait, or all threads of a pool are in the same method.
+    note: >-
+      A hint, since a healthy pool can be busy with one kind of work.
     check: >-
       The node page shows their stack trace and the lock owner's. Check what they are waiting for.
     next: Read the stack trace of the stuck threads on {node}, and check what they are waiting for.
@@ -1197,6 +1209,8 @@ groups:
     precision: 15
     title: Thread died
     brief: A thread has died with an uncaught exception, and its process is still running.
+    note: >-
+      A hint that ends after 15 minutes. A closed connection does not count.
     check: >-
       The node page shows the stack trace. Fix the cause, and restart the node if nothing has taken
       over the thread's work.
@@ -1218,6 +1232,12 @@ groups:
     brief: >-
       A node keeps logging something that it did not before, or a server has logged a new
       exception.
+    note: >-
+      A hint. A message is identified by its call site, root exception and error codes. At level
+      INFO it needs an exception, a word such as "refused", or two events per second. Messages at
+      startup or at a peer's shutdown count only if they continue. One that has occurred twice is
+      reported again only if it lasts 50 % longer. After an hour, it counts only if most peers do
+      not log it.
     check: >-
       The node page shows when the message first appeared, its stack trace, and what else is new.
     next: Read the log of {node} around the first occurrence of the message.
@@ -1235,6 +1255,12 @@ groups:
     precision: 15
     title: Resource pressure
     brief: A process waits for a resource, or is about to run out of it.
+    note: >-
+      It alerts if the old generation stays 90 % full or grows past 88 %, or GC takes half of the
+      time. It also alerts if file descriptors, memory maps or a container's threads reach 90 % or
+      grow past 70 %. Growth means five steady rises of 2 % that reach the limit within an hour.
+      Thread leaks, metaspace, container memory, volumes, one busy thread, CPU throttling and
+      swapping are hints.
     check: Find what uses the resource, or raise its limit. The node page shows its usage over time.
     next: Check the resource's usage over time on {node}, and find what is consuming it.
     evidence:
@@ -1253,6 +1279,9 @@ groups:
     lag: 60
     title: Server degraded
     brief: A server's latency, errors or timeouts are far above its baseline.
+    note: >-
+      The counter must exceed its profile's threshold, and five times its baseline. A new level
+      becomes the baseline after 6 hours.
     check: Read the evidence and the recent changes. The node page shows what else is unusual.
     next: Check {node} for new load, errors in its log, and recent configuration changes.
     evidence:
@@ -1284,6 +1313,10 @@ groups:
     precision: 30
     title: Unusual metric
     brief: One of a server's own metrics is far above its baseline, or above its peers'.
+    note: >-
+      A hint. The counter must exceed its profile's threshold, and ten times its baseline or its
+      peers. A known client's load needs 20 times its baseline, and a third of the threshold. A new
+      level becomes the baseline within 30 minutes.
     check: Check whether this is expected of the client, topic or table that it names.
     next: Check whether a change in traffic or configuration explains this metric on {node}.
     evidence:
@@ -1297,6 +1330,10 @@ groups:
     severity: warning
     title: Configuration drift
     brief: A node's version or setting differs from that of the other nodes with its role.
+    note: >-
+      A hint. At least two peers, and two thirds of them, must agree on another value. A version, or
+      a difference that came with a restart, is reported after 30 minutes. Hidden values, and those
+      that the system lists under `may_differ`, are not reported.
     check: Check whether that is intended. The node page lists all differences.
     next: Align the setting on {node} with its peers, unless the difference is intended.
     evidence:

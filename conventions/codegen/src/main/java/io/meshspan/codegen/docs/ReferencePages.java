@@ -3,16 +3,11 @@ package io.meshspan.codegen.docs;
 import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.registry.AttributeDefinition;
 import io.meshspan.codegen.registry.FamilyDefinition;
-import io.meshspan.codegen.registry.FindingDefinition;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Generates {@code docs/reference}: an index, a page per family, shared attributes and findings.
@@ -31,7 +26,7 @@ public final class ReferencePages {
       pages.add(shared(registry.shared()));
     }
     if (!registry.findings().isEmpty()) {
-      pages.add(findings(registry.findings()));
+      pages.add(FindingsPage.of(registry.findings()));
     }
     return pages;
   }
@@ -83,72 +78,6 @@ public final class ReferencePages {
   /** The anchor that GitHub derives from the span's heading. */
   static String anchor(SpanDefinition span) {
     return span.name().replace(".", "");
-  }
-
-  private static GeneratedFile findings(List<FindingDefinition> findings) {
-    Markdown page = new Markdown().origin(findings.get(0).at(), true);
-    page.heading(1, "Reference: findings");
-    page.paragraph("What the [diagnosis](../diagnosis/findings.md) reports.");
-    page.row("Kind", "Title", "Severity", "Meaning", "Next step", "What to check");
-    page.row("---", "---", "---", "---", "---", "---");
-    for (FindingDefinition finding : findings) {
-      page.row(
-          "`" + finding.kind() + "`",
-          Markdown.cell(finding.title()),
-          finding.rule().getOrDefault("severity", "warning").toString(),
-          Markdown.cell(finding.brief()),
-          Markdown.cell(finding.rule().getOrDefault("next", "").toString()),
-          Markdown.cell(finding.check()));
-    }
-    effects(page, findings);
-    defaults(page, findings);
-    return page.finish("findings.md");
-  }
-
-  private static void effects(Markdown page, List<FindingDefinition> findings) {
-    page.heading(2, "Effects");
-    page.paragraph(
-        "A finding [may explain](../diagnosis/findings.md#how-findings-are-linked) those that follow from an effect that it causes.");
-    page.row("Kind", "Role", "Causes", "Follows from", "Also explains");
-    page.row("---", "---", "---", "---", "---");
-    for (FindingDefinition finding : findings) {
-      page.row(
-          "`" + finding.kind() + "`",
-          finding.rule().getOrDefault("role", "fault").toString(),
-          String.join(", ", finding.effects("causes")),
-          String.join(", ", finding.effects("follows")),
-          String.join(", ", finding.explains().stream().map(kind -> "`" + kind + "`").toList()));
-    }
-  }
-
-  private static void defaults(Markdown page, List<FindingDefinition> findings) {
-    page.blank().heading(2, "Defaults");
-    page.paragraph(
-        "The [settings](../diagnosis/rules.md) can change these. Every kind takes `for` and `alert`."
-            + " A declared kind also takes `reports`, `spacing`, `gap`, `keep`, `hint_for` and `per_minute`.");
-    page.row("Kind", "Declared", "`threshold`", "Is compared with", "Other defaults")
-        .row("---", "---", "---", "---", "---");
-    for (FindingDefinition finding : findings) {
-      Map<String, Object> rule = finding.rule();
-      Map<String, Object> first = finding.isDeclared() ? finding.evidence().get(0) : Map.of();
-      Optional<Object> bound = FindingDefinition.boundOf(first);
-      String attribute =
-          "`"
-              + first.get("attribute")
-              + (first.containsKey("of") ? "` / `" + first.get("of") : "")
-              + "`";
-      if (finding.isDeclared() || rule.containsKey("threshold") || rule.containsKey("for")) {
-        page.row(
-            "`" + finding.kind() + "`",
-            finding.isDeclared() ? "yes" : "",
-            bound.orElse(rule.getOrDefault("threshold", "")).toString(),
-            bound.isPresent() ? attribute : rule.getOrDefault("threshold_of", "").toString(),
-            Stream.of("for", "reports", "spacing", "gap", "keep", "hint_for", "per_minute")
-                .filter(rule::containsKey)
-                .map(key -> "`" + key + ": " + rule.get(key) + "`")
-                .collect(Collectors.joining(", ")));
-      }
-    }
   }
 
   private static GeneratedFile shared(List<AttributeDefinition> attributes) {

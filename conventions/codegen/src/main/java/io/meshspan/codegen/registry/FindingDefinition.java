@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param kind for example {@code slow-follower}
  * @param title in plain words, such as "Slow disk"
  * @param brief what it means
+ * @param note further conditions and exceptions, in Markdown; may be empty
  * @param check what a user should check
  * @param rule the validated keys that say when and how it is reported, as they are written
  * @param evidence the spans that show it, also as they are written
@@ -23,6 +24,7 @@ public record FindingDefinition(
     String family,
     String title,
     String brief,
+    String note,
     String check,
     Map<String, Object> rule,
     List<Map<String, Object>> evidence,

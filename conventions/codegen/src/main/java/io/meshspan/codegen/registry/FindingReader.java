@@ -21,7 +21,7 @@ final class FindingReader {
       "sentence words about about_type per_node same rising confidence threshold threshold_of reports per_minute role severity next causes follows follows_any precision builds_up "
           + TIMES;
   static final List<String> KEYS =
-      YamlMap.keys("id type stability title brief check evidence explains lag " + RULE);
+      YamlMap.keys("id type stability title brief note check evidence explains lag " + RULE);
   private static final String CONDITION = "attribute of is above at_least below";
   private static final List<String> EVIDENCE_KEYS =
       YamlMap.keys(
@@ -105,6 +105,7 @@ final class FindingReader {
         family,
         map.has("title") ? map.text("title") : kind,
         map.required("brief"),
+        map.text("note"),
         map.required("check"),
         map.plain(YamlMap.keys(RULE)),
         evidence.stream().map(each -> each.plain(EVIDENCE_KEYS)).toList(),
