@@ -15,7 +15,11 @@ import org.junit.jupiter.api.Test;
 
 class ReferencePagesTest {
   private static final String[] OTHER_PAGES = {
+    "alerts.md",
     "api.md",
+    "clickhouse.md",
+    "filters.md",
+    "rule-format.md",
     "backends.md",
     "clients.md",
     "commands.md",

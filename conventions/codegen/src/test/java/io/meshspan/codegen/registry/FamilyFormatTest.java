@@ -38,6 +38,7 @@ final class FamilyFormatTest {
         List.of(
             "docs/reference/family-format.md",
             "docs/diagnosis/rules.md",
+            "docs/reference/rule-format.md",
             "conventions/README.md")) {
       manual.append(Files.readString(Path.of("../..", page)));
     }

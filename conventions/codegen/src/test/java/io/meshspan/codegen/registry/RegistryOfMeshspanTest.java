@@ -71,7 +71,7 @@ class RegistryOfMeshspanTest {
         .filteredOn(each -> each.type() instanceof AttributeType.Plain)
         .filteredOn(each -> each.type().word().startsWith("string") && each.strict().isEmpty())
         .map(AttributeDefinition::name)
-        .as("add \"strict: RULE\" to these; docs/operate/privacy.md has the rules")
+        .as("add \"strict: RULE\" to these; docs/reference/filters.md has the rules")
         .isEmpty();
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What stays usable with strict privacy. */
 final class StrictFilterTest {
-  private static final Path PAGE = Path.of("../../docs/operate/privacy.md");
+  private static final Path PAGE = Path.of("../../docs/reference/filters.md");
   private static final Pattern HASHED = Pattern.compile("<([^>]*)>");
   private static final Pattern NAME = Pattern.compile("`([a-z]\\w*\\.[\\w.]+)`");
 

@@ -22,7 +22,9 @@ final class RulesParserTest {
 
   private static List<String> examplesOfTheManual() throws IOException {
     return Pattern.compile("(?s)```yaml\\R(.*?)```")
-        .matcher(Files.readString(Path.of("../../docs/diagnosis/rules.md")))
+        .matcher(
+            Files.readString(Path.of("../../docs/diagnosis/rules.md"))
+                + Files.readString(Path.of("../../docs/reference/rule-format.md")))
         .results()
         .map(each -> each.group(1))
         .toList();
