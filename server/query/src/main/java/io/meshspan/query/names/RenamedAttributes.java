@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Attributes whose names have changed. Stored spans keep the old name, and queries for either name
@@ -55,6 +57,17 @@ public final class RenamedAttributes {
 
   private static void add(Map<String, List<OtherName>> others, String key, OtherName other) {
     others.computeIfAbsent(key, any -> new ArrayList<>()).add(other);
+  }
+
+  /** Extends a test of keys to the other names of those that it accepts. */
+  public static Predicate<String> withOtherNames(Predicate<String> keys) {
+    Set<String> others =
+        OTHERS.keySet().stream()
+            .filter(keys)
+            .flatMap(key -> OTHERS.get(key).stream())
+            .map(OtherName::key)
+            .collect(Collectors.toSet());
+    return keys.or(others::contains);
   }
 
   public static boolean hasOther(String key) {

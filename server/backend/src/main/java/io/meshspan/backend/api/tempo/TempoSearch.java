@@ -7,6 +7,7 @@ import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.proto.tempo.SearchMetrics;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.names.RenamedAttributes;
 import io.meshspan.query.traceql.MatchedTrace;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.SpanPredicate;
@@ -86,7 +87,7 @@ final class TempoSearch {
     return new Condition(
         trace -> Optional.of(trace).filter(tagsAndDurations::matches).flatMap(query::match),
         query.requiredPredicate(),
-        keysIn(text.get()));
+        RenamedAttributes.withOtherNames(keysIn(text.get())));
   }
 
   /**
