@@ -173,13 +173,17 @@ public final class Evidence {
     thread.start();
   }
 
-  /** Removes the taps, and ends the thread. Idempotent. */
+  /** Removes the taps, and ends the thread. No span follows, so the SDK may close. Idempotent. */
   public synchronized void stop() {
     if (!isStopped) {
-      isStopped = true;
+      synchronized (sending) {
+        isStopped = true;
+      }
       LockSupport.unpark(thread);
       LockSupport.unpark(backup);
-      taps.remove();
+      if (taps != null) {
+        taps.remove();
+      }
       sources.forEach(EvidenceSource::close);
     }
   }
@@ -188,7 +192,7 @@ public final class Evidence {
     for (long round = 1; ; round++) {
       try {
         DaemonThreads.park(SECOND);
-        if (isStopped || exit.isReported() || isShuttingDown()) {
+        if (hasEnded() || isShuttingDown()) {
           return;
         } else if (host.isClosed()) {
           stop();
@@ -230,7 +234,7 @@ public final class Evidence {
       }
     }
     polledAt = System.nanoTime();
-    if (exit != null && exit.isReported()) {
+    if (hasEnded()) {
       return;
     }
     Optional<EvidenceChannel> channel =
@@ -248,9 +252,15 @@ public final class Evidence {
     }
   }
 
+  private boolean hasEnded() {
+    return isStopped || (exit != null && exit.isReported());
+  }
+
   private void send(long now) {
-    addStatusIfDue(openChannel, now);
-    reports.sendTo(openChannel);
+    if (!hasEnded()) {
+      addStatusIfDue(openChannel, now);
+      reports.sendTo(openChannel);
+    }
   }
 
   /**
@@ -259,7 +269,7 @@ public final class Evidence {
    */
   private void sendWhilePollIsLate() {
     int checks = 0;
-    while (!isStopped && thread.isAlive() && !exit.isReported()) {
+    while (!hasEnded() && thread.isAlive()) {
       try {
         long now = System.nanoTime();
         checks = now - polledAt > LATE_POLL ? checks + 1 : 0;

@@ -40,7 +40,12 @@ final class AgentHost extends ServerHost {
   /** The longest that an exit or a detach waits for the backend. */
   private static final Duration FLUSH_LIMIT = Duration.ofSeconds(2);
 
-  private static final Duration REPORTER_LIMIT = Duration.ofMillis(300);
+  /** How long an exit waits for a server's last round of spans. It delays the application. */
+  private static final Duration LAST_ROUND_AT_EXIT = Duration.ofMillis(300);
+
+  /** A detach delays nothing, so it also waits for a first round, which loads classes. */
+  private static final Duration LAST_ROUND_AT_DETACH = Duration.ofSeconds(5);
+
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private final Map<String, String> argument;
@@ -344,7 +349,7 @@ final class AgentHost extends ServerHost {
 
   /** Announces the stop, and ends the agent's threads. */
   synchronized void detach() {
-    endReporters();
+    endReporters(LAST_ROUND_AT_DETACH);
     running.forEach(each -> each.sdk().close());
     try {
       Runtime.getRuntime().removeShutdownHook(exitHook);
@@ -373,7 +378,7 @@ final class AgentHost extends ServerHost {
     if (isFailure) { // a slow last round must not hold back the reason
       flush();
     }
-    endReporters();
+    endReporters(LAST_ROUND_AT_EXIT);
     for (Running each : running) {
       if (isSignal || (!isFailure && each.reporter().isEmpty())) {
         each.sdk().close();
@@ -401,11 +406,11 @@ final class AgentHost extends ServerHost {
         .anyMatch(thread -> thread.getName().matches("SIG[A-Z]+ handler"));
   }
 
-  private void endReporters() {
+  private void endReporters(Duration limit) {
     isClosed = true;
     for (Running each : running) {
       each.reporter().ifPresent(LockSupport::unpark);
-      each.reporter().ifPresent(reporter -> join(reporter, REPORTER_LIMIT));
+      each.reporter().ifPresent(reporter -> join(reporter, limit));
     }
   }
 

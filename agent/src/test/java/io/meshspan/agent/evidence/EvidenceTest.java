@@ -83,6 +83,16 @@ final class EvidenceTest implements EvidenceHost {
     assertThat(warnings).isEmpty();
   }
 
+  @Test
+  void aPollThatOutlastsADetachRecordsNoSpan() {
+    open(true);
+    EvidenceSource detaching = (now, reports) -> evidence.stop();
+
+    evidence.poll(List.of(TICKS, detaching), 0);
+
+    assertThat(ended).isEmpty();
+  }
+
   private void open(boolean hasHeartbeat) {
     SdkTracerProvider tracers =
         SdkTracerProvider.builder().addSpanProcessor(new Recorder(ended)).build();
