@@ -6,7 +6,9 @@ import java.util.List;
 
 /** Counts bursts of bad requests, each too short to be a change. */
 final class Bursts {
+  /** One or two bursts can be restarts. */
   private static final int MIN_BURSTS = 3;
+
   private static final int MIN_BAD = 3;
 
   /** Lower than the threshold of a change, since chance would have to reach it three times. */
@@ -15,6 +17,7 @@ final class Bursts {
   /** Bad seconds that are closer together belong to one burst. */
   private static final int MIN_GAP_SECONDS = 10;
 
+  /** Bursts that are further apart count as unrelated. */
   private static final long MAX_GAP = 5 * MINUTE;
 
   private final ObservationCounts all = new ObservationCounts(0);

@@ -38,7 +38,9 @@ public final class ChangeDetector {
   /** Caps the sample size of the history, because normal behaviour drifts. */
   private static final int MAX_PAST_OBSERVATIONS = 1_000;
 
+  /** Longer than a change needs to begin, so that a finding does not flap. */
   private static final int RECOVERY_SECONDS = 15;
+
   private static final int RECOVERY_OBSERVATIONS = 6;
   private static final long IDLE_TIMEOUT = 5 * MINUTE;
   private static final int MIN_EXTRA_REQUESTS = 20;

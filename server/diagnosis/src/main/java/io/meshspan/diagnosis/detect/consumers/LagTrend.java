@@ -10,8 +10,12 @@ import java.util.List;
  * it does not follow the sawtooth between them.
  */
 final class LagTrend {
+  /** Several of Kafka's default commit intervals of 5 s. */
   private static final long PERIOD = 25 * SECOND;
+
+  /** A single burst of records does not raise the backlog so many times in a row. */
   private static final int PERIODS = 4;
+
   private static final long USUAL_LAG = 10 * SECOND;
 
   /** A backlog grows if it gains at least this share of the arriving records. */

@@ -30,6 +30,7 @@ import java.util.TreeSet;
  * new leader's own high watermark proves nothing, since it lags after any election.
  */
 final class PartitionLosses {
+  /** A loss has no duration. Its finding stays open so that alerting systems see it. */
   private static final long KEEP = 5 * MINUTE;
 
   private static final class Log {

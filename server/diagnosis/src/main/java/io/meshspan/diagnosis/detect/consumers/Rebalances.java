@@ -31,6 +31,7 @@ final class Rebalances {
   /** Changes within this time have one cause, such as a process with several consumers. */
   private static final long TOGETHER = 5 * SECOND;
 
+  /** A member that a deployment has started stays longer than this. */
   private static final long BRIEF = 20 * SECOND;
 
   /** A reason that is a storm if it occurs often enough within some minutes. */

@@ -13,7 +13,9 @@ import java.util.Optional;
 
 /** Notices a server that is stopped again and again, as by a failing liveness probe. */
 final class OrderlyRestarts {
+  /** A deployment and its rollback stop a server twice. */
   private static final int MIN_STOPS = 3;
+
   private static final long WITHIN = 10 * MINUTE;
 
   private final Deque<Long> stops = new ArrayDeque<>();

@@ -35,7 +35,9 @@ import java.util.stream.Stream;
 
 /** A node's settings: their changes go to incidents, and their differences are clues. */
 final class WatchedSettings implements ClueSource {
+  /** Nodes may differ for this long while a change is rolled out. */
   private static final long ROLLOUT = 30 * MINUTE;
+
   private static final long CALM = 40 * SECOND;
 
   /** Members and partitions come and go for this long after a start. Their load settles as fast. */

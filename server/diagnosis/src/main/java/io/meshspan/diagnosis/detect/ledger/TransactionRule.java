@@ -41,6 +41,7 @@ public final class TransactionRule implements Rule {
   /** The least wait that is reported if the spans show its cause. */
   private static final long MIN_WAIT = 4 * SECOND;
 
+  /** Ten of Ethereum's slots. Missing a few blocks is normal. */
   private static final long MIN_UNEXPLAINED_WAIT = 2 * MINUTE;
 
   /** A client that offers more after each rejection has this long to reach the market fee. */

@@ -50,7 +50,10 @@ public final class MessageRule implements Rule {
   private static final long TRANSIT = 4 * SECOND;
 
   private static final long WINDOW = 16 * SECOND;
+
+  /** A healthy link also loses or delays a single message. */
   private static final int MIN_EVENTS = 3;
+
   private static final int MIN_HOPS = 20;
 
   /** Under load, many links of a mesh are slow. */

@@ -49,7 +49,9 @@ public final class PartitionRule implements Rule {
   /** Failures of one partition are reported within this time of each other. */
   private static final long RECENT = 20 * SECOND;
 
+  /** A node that has just started may need this long to reach its peers. */
   private static final long FORMING = MINUTE;
+
   private static final int MIN_CONTACTS = 50;
 
   private final Nodes nodes;

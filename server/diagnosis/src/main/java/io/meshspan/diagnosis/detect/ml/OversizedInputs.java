@@ -6,6 +6,7 @@ import io.meshspan.model.names.KindNames;
 
 /** Finds inferences that fail only for inputs which are larger than any that succeeded. */
 final class OversizedInputs {
+  /** A failure with another cause can hit the largest input by chance. */
   private static final int MIN_FAILURES = 3;
 
   private final ModelReporter reporter;

@@ -18,6 +18,7 @@ final class Reloads {
   /** Building a tiny model again does no harm. */
   private static final long MIN_LOAD = 5 * MILLI;
 
+  /** A starting process may load several models that share a name. */
   private static final long MAX_WARM_UP = 5 * MINUTE;
 
   private final ModelReporter reporter;

@@ -19,11 +19,16 @@ import java.util.function.ToLongFunction;
  */
 final class Slowdown {
   private static final int WINDOW = 20;
+
+  /** Far more than are needed to continue, so that a finding does not flap. */
   private static final int AFFECTED_TO_START = 15;
+
   private static final int AFFECTED_TO_CONTINUE = 5;
   private static final int MIN_BASELINE = 20;
   private static final int MAX_BASELINE = 300;
   private static final int SLOW_FACTOR = 3;
+
+  /** Scheduling noise alone can triple the latency of a tiny model. */
   private static final long MIN_SLOWDOWN = 5 * MILLI;
 
   /** A cause has grown if it is more than twice this quantile of its baseline. */

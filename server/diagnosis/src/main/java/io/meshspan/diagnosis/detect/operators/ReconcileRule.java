@@ -44,7 +44,9 @@ public final class ReconcileRule implements Rule {
   /** Steps that take this long may be those of a rollout, and cause little load. */
   private static final long SLOW_STEP = 10 * SECOND;
 
+  /** A controller also reverts a few manual edits, which is no fault. */
   private static final int MIN_CONFLICTS = 10;
+
   private static final long MIN_SERIES_TIME = 3 * SECOND;
 
   /** A reconciliation that keeps no other one waiting may take this long. */

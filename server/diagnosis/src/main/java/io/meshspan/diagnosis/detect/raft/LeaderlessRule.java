@@ -34,6 +34,8 @@ import java.util.function.Predicate;
 public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
   private static final String SPLIT_VOTE = KindNames.SPLIT_VOTE;
   private static final String NO_LEADER = KindNames.NO_LEADER;
+
+  /** With randomized timeouts, a healthy group rarely splits its vote so often in a row. */
   private static final int MIN_FAILURES = 3;
 
   /** In an idle group, servers without spans for this long may be gone. */

@@ -21,7 +21,9 @@ final class FreeSpace {
 
   private static final long MIN_INTERVAL = 4 * SECOND;
 
+  /** Logs grow until their retention applies, so slow growth matters only on a fuller disk. */
   private static final double LOW_SHARE = 0.2;
+
   private static final long FAST_HORIZON = 2 * MINUTE;
   private static final int FAST_SAMPLES = 4;
 

@@ -24,6 +24,7 @@ import java.util.List;
  * A new group under the old names looks the same, unless a server still knows the later term.
  */
 final class QuorumLosses {
+  /** A loss has no duration. Its finding stays open so that alerting systems see it. */
   private static final long KEEP = 5 * MINUTE;
 
   /** The earlier leader reports within this time, if it still leads a group of the same name. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 
 /** Finds {@code lost-cluster}, and keeps findings open while nobody can see their cluster. */
 public final class WatcherRule implements Rule {
+  /** Leaves a watcher time to restart. */
   private static final long SILENCE = 2 * Times.MINUTE;
 
   private final Nodes nodes;

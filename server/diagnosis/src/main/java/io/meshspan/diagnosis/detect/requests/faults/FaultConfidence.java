@@ -23,6 +23,7 @@ final class FaultConfidence {
   /** A shorter delay is only a hint, unless whole requests are slow. */
   static final long NOTICEABLE = 200 * MILLI;
 
+  /** A rarer operation that has always failed may be an error page. */
   private static final double SMALL_SHARE = 0.02;
 
   /** With this share of bad requests in its past, an operation has a slow or failing path. */
