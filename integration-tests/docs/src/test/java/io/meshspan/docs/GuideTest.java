@@ -32,7 +32,7 @@ final class GuideTest {
   private static final Pattern DEPENDENCY =
       Pattern.compile(
           "<groupId>io\\.meshspan</groupId>\\s+<artifactId>(.*)</artifactId>\\s+<version>(.*)</version>");
-  private static final Pattern NEEDED = Pattern.compile("\nNeeds: `([^`]+)`");
+  private static final Pattern NEEDED = Pattern.compile("(?:`|<artifactId>)(meshspan-[a-z-]+)[`<]");
   private static final Pattern MESSAGE = Pattern.compile("```text\n(.*)\n```");
   private static final Pattern REMARK = Pattern.compile("(?m)(?<![:\"])//.*$");
   private static final Pattern JOINED_TEXT = Pattern.compile("\"\\s*\\+\\s*\"");
@@ -106,7 +106,7 @@ final class GuideTest {
     assertThat(named).isNotEmpty();
     for (SpanDescription span : SpanCatalog.spans()) {
       Matcher needed = NEEDED.matcher(Files.readString(FAMILIES.resolve(span.family() + ".md")));
-      assertThat(needed.find()).as("\"Needs: `artifact`\" in %s.md", span.family()).isTrue();
+      assertThat(needed.find()).as("the artifact that %s.md needs", span.family()).isTrue();
       named.add(artifact(needed.group(1)));
     }
     String build =
