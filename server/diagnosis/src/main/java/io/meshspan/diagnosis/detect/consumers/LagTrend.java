@@ -10,7 +10,7 @@ import java.util.List;
  * it does not follow the sawtooth between them.
  */
 final class LagTrend {
-  /** Several of Kafka's default commit intervals of 5 s. */
+  /** Spans several commits, which are commonly 5 s apart. */
   private static final long PERIOD = 25 * SECOND;
 
   /** A single burst of records does not raise the backlog so many times in a row. */
