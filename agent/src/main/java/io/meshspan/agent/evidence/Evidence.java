@@ -112,7 +112,7 @@ public final class Evidence {
       isThorough = counters::isThorough;
     }
     if (isOn(host, RESOURCES)) {
-      sources.add(new ResourceSource(filter, Path.of("/proc"), isThorough));
+      sources.add(new ResourceSource(filter, Path.of("/proc"), isThorough, System::nanoTime));
     }
   }
 

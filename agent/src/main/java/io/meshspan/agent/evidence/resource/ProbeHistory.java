@@ -1,5 +1,6 @@
 package io.meshspan.agent.evidence.resource;
 
+import java.util.function.DoubleSupplier;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.agent.evidence.thread.BusiestThread;
@@ -20,6 +21,9 @@ final class ProbeHistory {
 
   /** A full heap that is in use is collected much more often. */
   private static final double STALE_AFTER = 120;
+
+  /** A pause within a reading leaves its time unknown, and with it the rate. */
+  private static final double MAX_READ_TIME = 1;
 
   final Probe probe;
   double value = Double.NaN;
@@ -43,13 +47,17 @@ final class ProbeHistory {
   }
 
   /** Takes a reading, and returns whether the resource is short. */
-  boolean read(double now) {
+  boolean read(DoubleSupplier clock) {
+    double now = clock.getAsDouble();
     if (!probe.isFresh().getAsBoolean()) {
       return skip(now);
     }
     freshAt = now;
     boolean isLevel = probe.sign() == ShortageSign.USE && !probe.isWork();
     double amount = probe.amount().getAsDouble();
+    if (!isLevel && clock.getAsDouble() - now > MAX_READ_TIME) {
+      return false; // the next reading covers both intervals
+    }
     value = isLevel ? amount : (amount - total) / (now - readAt);
     value = probe.sign() == ShortageSign.WAITING ? Math.min(1, value) : value;
     limit = value >= 0 ? probe.limit().getAsDouble() : Double.NaN;

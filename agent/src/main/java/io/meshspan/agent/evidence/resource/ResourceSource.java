@@ -1,5 +1,7 @@
 package io.meshspan.agent.evidence.resource;
 
+import java.util.function.LongSupplier;
+import java.util.function.DoubleSupplier;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.TextFilter;
@@ -24,6 +26,7 @@ public final class ResourceSource implements EvidenceSource {
   private final TextFilter filter;
   private final LinuxProbes linux;
   private final BooleanSupplier isThorough;
+  private final DoubleSupplier seconds;
   private Long polledAt;
   private double clock;
   private double roundAt;
@@ -31,8 +34,14 @@ public final class ResourceSource implements EvidenceSource {
   private boolean isLinux;
   private volatile boolean isClosed;
 
-  /** While {@code isThorough} holds, all probes are read every ten seconds. */
-  public ResourceSource(TextFilter filter, Path proc, BooleanSupplier isThorough) {
+  /**
+   * While {@code isThorough} holds, all probes are read every ten seconds. Each reading takes its
+   * time from {@code nanoTime}, since the JVM may pause during a poll.
+   */
+  public ResourceSource(
+      TextFilter filter, Path proc, BooleanSupplier isThorough, LongSupplier nanoTime) {
+    long origin = nanoTime.getAsLong();
+    this.seconds = () -> (nanoTime.getAsLong() - origin) / 1e9;
     this.isThorough = isThorough;
     this.filter = filter;
     this.linux = new LinuxProbes(proc);
@@ -58,7 +67,7 @@ public final class ResourceSource implements EvidenceSource {
       }
       boolean isDue = readsAll || (rounds - 1) * ROUND_SECONDS % each.period == 0;
       try { // after a pause, all probes tell at once what the process lacked
-        if ((isDue || gap >= MIN_PAUSE) && each.read(clock)) {
+        if ((isDue || gap >= MIN_PAUSE) && each.read(seconds)) {
           reports.accept(each.toReport(filter));
         }
       } catch (SecurityException | UnsupportedOperationException e) {

@@ -34,6 +34,27 @@ final class ProbeHistoryTest {
   }
 
   @Test
+  void aPauseWithinAReadingDoesNotInflateTheRate() {
+    // One CPU is busy all the time. The reading at second 30 waits 40 s for a collection.
+    DoubleSupplier cpuMillis = () -> 1000.0 * (second == 30 ? (second += 40) : second);
+    ProbeHistory history =
+        new ProbeHistory(
+            new Probe(
+                "processors",
+                ShortageSign.USE,
+                ShortageScope.PROCESS,
+                10,
+                300,
+                cpuMillis,
+                () -> 2000));
+    history.read(() -> second);
+    for (second = 10; second < 100; second += 10) {
+      history.read(() -> second);
+      assertThat(history.value).isEqualTo(1000);
+    }
+  }
+
+  @Test
   void aShortageEndsSoonAfterItsGrowth() {
     assertThat(shortAt(0.5, 1000, at -> Math.min(700, 200 + 5 * at))).endsWith(120);
   }
@@ -74,7 +95,7 @@ final class ProbeHistoryTest {
                 () -> isCollected.test(second)));
     List<Integer> times = new ArrayList<>();
     for (second = 0; second < 1000; second += 10) {
-      if (history.read(second)) {
+      if (history.read(() -> second)) {
         times.add(second);
       }
     }
@@ -94,7 +115,7 @@ final class ProbeHistoryTest {
                 () -> limit));
     List<Integer> times = new ArrayList<>();
     for (second = 0; second < 3000; second += 10) {
-      if (history.read(second)) {
+      if (history.read(() -> second)) {
         times.add(second);
       }
     }

@@ -45,7 +45,7 @@ final class ResourceSourceTest {
 
   @BeforeEach
   void imitateLinux() throws IOException {
-    source = new ResourceSource(new WholeText(), proc, () -> false);
+    source = new ResourceSource(new WholeText(), proc, () -> false, () -> second * 1_000_000_000);
     write("self/stat", "7 (java) S 1 7 7 0 -1 4194560 900 0 0 0 50 10");
     write("self/limits", "Max open files            1048576              1048576    files");
     write(
@@ -188,7 +188,7 @@ final class ResourceSourceTest {
 
   @Test
   void theRealFilesAreUnderstood() throws IOException {
-    source = new ResourceSource(new WholeText(), Path.of("/proc"), () -> false);
+    source = new ResourceSource(new WholeText(), Path.of("/proc"), () -> false, () -> second * 1_000_000_000);
     runUntil(35);
     assertThat(reports.get("").get("names"))
         .asInstanceOf(LIST)
