@@ -74,6 +74,14 @@ class ClusterNodesPageTest {
   }
 
   @Test
+  void theListOfBrokersAgreesWithTheMapAboutABrokerThatIsGone() {
+    person.opens("/brokers?" + cluster.until(31));
+
+    person.sees("Active brokers 8/9");
+    person.sees("kafka-8 No reports");
+  }
+
+  @Test
   void aSendThatABrokerHeldUpCountsForTheIncidentAndNotForTheBaseline() {
     person.opens("/service?name=shop&" + cluster.until(60));
 

@@ -102,6 +102,19 @@ class ClusterPagesTest {
                   .entries.map(([{glyph = ''}, name]) => `${glyph} ${name}`).join())
                 """))
         .isEqualTo(" shutting down,S starting,T stopped,× fenced,C stalls commits");
+    assertThat(
+            person.model(
+                "replication",
+                """
+                import('/page/charts/symbols.js').then(({symbolsOf}) => {
+                  const items = [...m.STATES.values()].map(([tone, state, glyph]) => ({tone, state, glyph, to: 1}));
+                  const alone = items.map(item => symbolsOf([item], 'series').symbolOf(item).glyph);
+                  const together = items.map(symbolsOf(items, 'series').symbolOf).map(({glyph}) => glyph);
+                  return alone.join() === together.join() && new Set(alone).size === items.length;
+                })
+                """))
+        .as("each state of a broker has its own sign, whatever else a chart shows")
+        .isEqualTo(true);
   }
 
   @Test

@@ -124,7 +124,7 @@ function states({brokers}, {findings}) {
 function periods(broker) {
   const all = periodsOf(broker);
   return all.map(({state, from, to, traceId}) => {
-    const [tone, text] = STATES.get(state) ?? ['strong', state];
+    const [tone, text, glyph] = STATES.get(state) ?? ['strong', state];
     const middle = (from + to) / 2;
     const isCovered =
       state === 'out_of_sync' &&
@@ -135,6 +135,7 @@ function periods(broker) {
       to,
       tone,
       state: text,
+      glyph,
       caption: tone === 'usual' || isCovered ? '' : text,
       detail: `For ${duration((to - from) * 1e6)}`,
       href: tracePath(traceId),

@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import * as api from '../api.js';
 import {nodePath} from '../model/meshes.js';
-import {concerns} from '../model/protocols.js';
+import {concerns, goneNodes, isOpenAt} from '../model/protocols.js';
 import {PROBLEMS, isStale} from '../model/replication.js';
 import {tracePath} from '../model/route.js';
 import {figure, sum} from '../model/sums.js';
@@ -40,7 +40,10 @@ const PAGE = {
           title: 'Brokers',
           source: 'clusters',
           isSummary: true,
-          draw: (frame, title) => brokerTable(title, cluster, nodes ?? [], isStale(cluster, frame.to), selection),
+          draw: (frame, title) => {
+            const now = atEndOf(frame, cluster, nodes);
+            return brokerTable(title, now.cluster, now.nodes, isStale(cluster, frame.to), selection);
+          },
         },
         ...brokerPanels(cluster, selection),
       ],
@@ -67,10 +70,24 @@ const PAGE = {
 export const view = url => panelPage(PAGE, url);
 
 /**
+ * A node that is gone has neither the state nor the roles that it last reported.
+ * @param {import('../charts/frame.js').Frame} frame @param {Cluster} cluster @param {Items['nodes']} nodes
+ */
+function atEndOf(frame, cluster, nodes = []) {
+  const gone = goneNodes(frame.findings.filter(each => isOpenAt(each, Math.min(frame.to, Date.now()))));
+  const brokers = cluster.brokers.map(broker =>
+    broker.state === 'active' && gone.includes(broker.name) ? {...broker, state: 'silent'} : broker,
+  );
+  const absent = [...gone, ...brokers.filter(({state}) => state === 'silent').map(({name}) => name)];
+  return {cluster: {...cluster, brokers}, nodes: nodes.filter(({node, stopped}) => !stopped && !absent.includes(node))};
+}
+
+/**
  * @param {Items} items @param {unknown} _ @param {import('../charts/frame.js').Frame} frame
  * @returns {import('../protocols/panel-page.js').Summary}
  */
-function summary({clusters: [cluster], nodes = []}, _, frame) {
+function summary(items, _, frame) {
+  const {cluster, nodes} = atEndOf(frame, items.clusters[0], items.nodes);
   const {brokers, problems, mesh, lastReportUnixNano} = cluster;
   if (!lastReportUnixNano)
     return {
@@ -85,7 +102,7 @@ function summary({clusters: [cluster], nodes = []}, _, frame) {
     const [label, tone] = PROBLEMS[kind];
     return {label, value: figure(countOf(kind)), tone: countOf(kind) > 0 ? tone : undefined};
   };
-  const controller = nodes.find(({leader, stopped}) => leader && !stopped);
+  const controller = nodes.find(({leader}) => leader);
   const [slowest] = brokers.flatMap(({commits}) => commits ?? []).sort((a, b) => Number(b.p99Nano) - Number(a.p99Nano));
   /** @type {import('../protocols/panel-page.js').Summary['state']} */
   const calm =

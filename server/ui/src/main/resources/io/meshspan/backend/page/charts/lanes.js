@@ -14,6 +14,7 @@ import {rank, severity, symbolsOf} from './symbols.js';
  * @typedef {object} Item a state for a time, or without `to` an event
  * @property {string} lane @property {number} from @property {number} [to]
  * @property {Tone} tone @property {string} state its name in the legend
+ * @property {string} [glyph] its sign, if that must not depend on the chart's other states
  * @property {string} href @property {string} [detail] for the tooltip
  * @property {string} [caption] written where it begins or changes
  * @property {string} [shortLane] written instead of a lane's long name

@@ -48,7 +48,7 @@ export function symbolsOf(items, colour) {
         symbols.set(keyOf(item), {...USUAL_SHAPES[Math.min(index, USUAL_SHAPES.length - 1)], colour, isRound});
         return;
       }
-      const glyph = index === 0 ? GLYPHS[tone] : lettersOf(state).find(letter => !letters.has(letter));
+      const glyph = item.glyph ?? (index === 0 ? GLYPHS[tone] : lettersOf(state).find(each => !letters.has(each)));
       letters.add(glyph);
       const ofTone = {warning: 'notice-line', failure: 'error', strong: isRound ? 'ink' : colour}[tone];
       symbols.set(keyOf(item), {height: 14, alpha: 1, isHollow: false, colour: ofTone, isRound, glyph});

@@ -118,7 +118,11 @@ class IncidentView extends LitElement {
     const silence = (/** @type {import('../model/incidents.js').Finding} */ finding) =>
       this.actions.silence({
         kind: finding.kind,
-        subject: localName(namedSubjects(finding)[0] ?? '', finding.mesh),
+        // A finding about several nodes would need a silence for each.
+        subject:
+          finding.about.filter(({type}) => type === 'node').length > 1
+            ? ''
+            : localName(namedSubjects(finding)[0] ?? '', finding.mesh),
         mesh: finding.mesh,
       });
     const facts = [...factsOf(incident), namedMesh(cause), `Incident ${cause.incident}`];

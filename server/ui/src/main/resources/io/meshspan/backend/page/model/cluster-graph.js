@@ -3,7 +3,7 @@
 import {lagText} from './consumers.js';
 import {localName, nodePath} from './meshes.js';
 import {hasSuffered, impactsOf, mayDelaySends, usualDuration} from './producers.js';
-import {GONE} from './protocols.js';
+import {goneNodes} from './protocols.js';
 import {pathTo} from './route.js';
 import {marksOf} from './service-findings.js';
 import {rateText, servicePath} from './services.js';
@@ -148,7 +148,7 @@ function servers(facts) {
   const {cluster, open, isStale} = facts;
   const nodes = new Map(facts.nodes.map(node => [localName(node.name, cluster.mesh), node]));
   const brokers = new Map(cluster.brokers.map(broker => [broker.name, broker]));
-  const gone = open.filter(({kind}) => GONE.includes(kind)).flatMap(({about}) => about.flatMap(({names}) => names));
+  const gone = goneNodes(open);
   return [...new Set([...brokers.keys(), ...nodes.keys()])].map(name => {
     const [node, broker] = [nodes.get(name), brokers.get(name)];
     const isBroker = Boolean(broker || node?.families.includes('replication'));

@@ -40,6 +40,10 @@ export const viewTitle = (family, registry) => (family === 'replication' ? 'Ring
 /** The kinds of a node that sends no spans. */
 export const GONE = ['silent', 'kill', 'pause'];
 
+/** The nodes that these open findings report as gone. @param {Finding[]} open */
+export const goneNodes = open =>
+  open.filter(({kind}) => GONE.includes(kind)).flatMap(({about}) => about.flatMap(({names}) => names));
+
 /** The kinds that the view of their family does not show. */
 const WITHOUT_VIEW = [
   'clock-skew',

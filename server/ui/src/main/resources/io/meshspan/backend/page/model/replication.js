@@ -33,15 +33,20 @@ import {tracePath} from './route.js';
  * @property {(step: number) => number} timeOf the middle of a step, in epoch milliseconds
  */
 
-/** Of a broker, and what it may cause. @type {ReadonlyMap<string, [import('../charts/lanes.js').Tone, string]>} */
+/**
+ * Of a broker, and what it may cause: the tone, the name, and a sign that means the same in every chart.
+ * @type {ReadonlyMap<string, [import('../charts/lanes.js').Tone, string, string?]>}
+ */
 export const STATES = new Map([
   ['active', ['usual', 'active']],
-  ['shutting_down', ['strong', 'shutting down']],
-  ['out_of_sync', ['warning', 'causes under-replication']],
-  ['stalling', ['failure', 'stalls commits']],
-  ['silent', ['failure', 'no reports']],
-  ['fenced', ['failure', 'fenced']],
-  ['missing', ['failure', 'missing']],
+  ['shutting_down', ['strong', 'shutting down', '↓']],
+  ['stopped', ['strong', 'stopped', '–']],
+  ['starting', ['strong', 'starting', '↑']],
+  ['out_of_sync', ['warning', 'causes under-replication', '!']],
+  ['stalling', ['failure', 'stalls commits', '=']],
+  ['silent', ['failure', 'no reports', '?']],
+  ['fenced', ['failure', 'fenced', '#']],
+  ['missing', ['failure', 'missing', '×']],
 ]);
 
 /** By kind, the worst first. @type {Readonly<Record<string, [string, import('../parts/stats.js').Tone]>>} */
