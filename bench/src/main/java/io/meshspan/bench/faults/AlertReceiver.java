@@ -77,11 +77,15 @@ final class AlertReceiver implements AutoCloseable {
     }
   }
 
-  /** A post has no id of a finding, so kind, subjects and time identify it. */
+  /**
+   * A post has no id of a finding, so kind, subjects and time identify it. A fault that spreads to
+   * more nodes keeps its alert and its incident, but not its subject.
+   */
   private static boolean isAbout(ReportedFinding alert, ReportedFinding finding) {
     return (alert.kind().equals(finding.kind())
             || ABSENCE.containsAll(List.of(alert.kind(), finding.kind())))
-        && alert.subjects().contains(String.join(",", finding.subjects()))
+        && (alert.subjects().contains(String.join(",", finding.subjects()))
+            || alert.incident().equals(finding.incident()))
         && !finding.foundAt().isAfter(alert.foundAt())
         && !finding.until().isBefore(Instant.parse(alert.json().get("since").asText()));
   }

@@ -19,6 +19,10 @@ public record ReportedFinding(JsonNode json) {
     return json.path("kind").asText();
   }
 
+  String incident() {
+    return json.path("incident").asText();
+  }
+
   public List<String> subjects() {
     return json.path("subjects").valueStream().map(JsonNode::asText).toList();
   }

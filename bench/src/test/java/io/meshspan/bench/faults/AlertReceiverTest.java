@@ -41,6 +41,7 @@ final class AlertReceiverTest {
     ObjectNode endedBefore = open("pause", "b", 1).put("until", at(2).toString());
     ArrayNode atEnd =
         JsonNodeFactory.instance.arrayNode().add(endedBefore).add(hint).add(open("kill", "a", 11));
+    atEnd.add(open("scarce-resource", "all", 13));
 
     try (AlertReceiver receiver = new AlertReceiver();
         Alerting alerting =
@@ -50,11 +51,11 @@ final class AlertReceiverTest {
                 FindingKinds.ofBuild(),
                 new Scheduler(clock))) {
       current =
-          Stream.of(hint, open("silent", "a", 11), open("silent", "b", 12))
+          Stream.of(hint, open("silent", "a", 11), open("silent", "b", 12), open("scarce-resource", "c", 13))
               .map(FindingJson::read)
               .toList();
       alerting.start(receiver.config(), URI.create("http://127.0.0.1"), Optional.empty());
-      await().until(() -> alerting.deliveries().get(0).delivered() == 2);
+      await().until(() -> alerting.deliveries().get(0).delivered() == 3);
       receiver.annotate(atEnd);
     }
 
@@ -62,6 +63,6 @@ final class AlertReceiverTest {
         .filteredOn(each -> each.alertedAt().isPresent())
         .extracting(
             each -> each.kind() + " " + each.subjects() + (each.isWithdrawn() ? " withdrawn" : ""))
-        .containsExactly("kill [a]", "silent [b] withdrawn");
+        .containsExactly("kill [a]", "scarce-resource [all]", "silent [b] withdrawn");
   }
 }
