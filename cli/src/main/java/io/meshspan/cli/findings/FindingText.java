@@ -106,7 +106,7 @@ public final class FindingText {
   private String describe(List<JsonNode> incident, Function<IncidentText, String> how) {
     JsonNode root = rootOf(incident);
     return IncidentText.isRoot(root)
-        ? how.apply(new IncidentText(this, clock, page, root))
+        ? how.apply(new IncidentText(this, clock, page, root, isSilenced(incident)))
         : withoutFields(incident);
   }
 
@@ -122,12 +122,12 @@ public final class FindingText {
     return selection.since().isPresent() ? "No incidents in that time." : "No findings.";
   }
 
+  private static boolean isSilenced(List<JsonNode> incident) {
+    return incident.stream().allMatch(it -> it.hasNonNull("until") || it.has("silencedBy"));
+  }
+
   private static String total(int incidents, List<List<JsonNode>> open) {
-    long silenced =
-        open.stream()
-            .filter(
-                all -> all.stream().allMatch(it -> it.hasNonNull("until") || it.has("silencedBy")))
-            .count();
+    long silenced = open.stream().filter(FindingText::isSilenced).count();
     return count(incidents, "incident")
         + ", "
         + open.size()
@@ -227,7 +227,7 @@ public final class FindingText {
 
   public String of(JsonNode finding) {
     return IncidentText.isRoot(finding)
-        ? new IncidentText(this, clock, page, finding).of(List.of(finding))
+        ? new IncidentText(this, clock, page, finding, true).of(List.of(finding))
         : of(finding, new HashSet<>());
   }
 

@@ -189,7 +189,7 @@ public final class FindingsCommand implements Callable<Integer> {
       }
       List<Finding> findings = replay.run();
       Silences silences =
-          Silences.open(Clock.systemUTC(), Optional.empty()).muting(chosen.rules()::mutes);
+          Silences.open(Clock.systemUTC(), Optional.empty()).with(chosen);
       return new SummaryJson(findings, replay.coverage())
           .write(findings, silences.silencedBy(findings), chosen.rules(), mesh);
     } catch (OutOfMemoryError e) {

@@ -23,9 +23,16 @@ final class IncidentText {
   private final Clock clock;
   private final JsonNode root;
   private final Optional<String> link;
+  private final String silence;
   private final List<String> lines = new ArrayList<>();
 
-  IncidentText(FindingText findings, Clock clock, Optional<URI> page, JsonNode root) {
+  /** {@code isSilenced} is false if a consequence alerts, whatever mutes the root. */
+  IncidentText(
+      FindingText findings, Clock clock, Optional<URI> page, JsonNode root, boolean isSilenced) {
+    this.silence =
+        isSilenced && root.has("silencedBy")
+            ? ", silenced by " + root.get("silencedBy").asText()
+            : "";
     this.findings = findings;
     this.clock = clock;
     this.root = root;
@@ -63,7 +70,6 @@ final class IncidentText {
   }
 
   private void heading(String suffix) {
-    String silence = root.has("silencedBy") ? ", silenced by " + text("silencedBy") : "";
     row(
         text("severity").toUpperCase(Locale.ROOT),
         List.of(text("incidentTitle") + "  (" + state() + silence + ")" + suffix));

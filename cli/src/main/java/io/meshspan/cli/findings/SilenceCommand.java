@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "silence",
     header = "Keeps findings from alerting for a time.",
     description =
-        "A silenced finding is still shown, but neither it nor its consequences fire an alert."
+        "A silenced finding is still shown, but fires no alert. Nor do its consequences, unless they begin more than a minute later or are more severe."
             + " If it is open when the silence ends, it fires.",
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,

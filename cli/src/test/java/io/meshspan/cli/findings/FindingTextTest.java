@@ -107,6 +107,17 @@ final class FindingTextTest {
   }
 
   @Test
+  void anIncidentIsCalledSilencedOnlyIfNoConsequenceAlerts() {
+    incident(1, "critical", null);
+    ((ObjectNode) summary.at("/findings/0")).put("silencedBy", "5f0c");
+    ObjectNode consequence = finding(2, 1);
+    assertThat(summaryLines(IncidentSelection.ALL).get(0)).doesNotContain("silenced");
+
+    consequence.put("silencedBy", "5f0c");
+    assertThat(summaryLines(IncidentSelection.ALL).get(0)).endsWith("silenced by 5f0c)");
+  }
+
+  @Test
   void manyResolvedIncidentsDoNotFillTheScreenUnlessAskedFor() {
     IntStream.rangeClosed(1, 25).forEach(id -> incident(id, "warning", TIME));
 

@@ -193,9 +193,10 @@ final class Rules {
             "runtime",
             new RuntimeRule(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES)));
     rules.add("linker", new Linking(linker)); // JVM diagnostics may have shown a better cause
+    // First, since a full heap or a starved process also makes unchanged code look slow.
+    rules.add("runtime", new JvmExplainer(runtime.index(), reporter));
     rules.add("requests", explainer);
     rules.add("requests", new ExampleExplainer(activities, reporter));
-    rules.add("runtime", new JvmExplainer(runtime.index(), reporter));
     vitals =
         new VitalsReader(
             nodes.expected(),

@@ -158,6 +158,23 @@ class CountersTest {
         .anyMatch(each -> each.contains("job audit"));
   }
 
+  @Test
+  void nodesInDifferentStatesAreEachQuotedWithTheirOwn() {
+    for (int at = 110; at <= 300; at += 5) {
+      for (String node : Jvms.ALL) {
+        reading(node, "state", "cluster size", 1, at)
+            .with("runtime.counter.state", node.equals("store-3") ? "1" : "2")
+            .with("runtime.counter.age", at - 100)
+            .add();
+      }
+    }
+
+    assertThat(jvms.only("failed-component store").report().sentence())
+        .isEqualTo(
+            "On store-1 and store-2, cluster size is in the state 2."
+                + " On store-3, cluster size is in the state 1.");
+  }
+
   private void unusual(
       String node,
       String role,

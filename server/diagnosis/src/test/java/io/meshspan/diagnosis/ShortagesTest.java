@@ -2,6 +2,8 @@ package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.incident.Incident;
+import java.util.ArrayList;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -133,6 +135,56 @@ final class ShortagesTest {
     assertThat(jvms.scene.findings()).isEmpty();
   }
 
+  @Test
+  void aShortageThatSpreadsStaysOneAlertAndNamesWhoseFiguresItQuotes() {
+    lack("process use heap", 990, 100, 600);
+    for (int at = 210; at <= 600; at += 10) {
+      shortage("store-2", "process use heap", 920, 200, at).add();
+    }
+
+    Finding finding = jvms.only("scarce-resource store");
+
+    assertThat(finding.isOpen() && !finding.report().isHint()).isTrue();
+    assertThat(Scene.seconds(finding.foundAt())).isLessThan(200);
+    assertThat(finding.report().sentence())
+        .matches("On (store-1, .* 990 B .* short on store-2|store-2, .* 920 B .* short on store-1).");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 400", "100, 150", "100, 101"})
+  void aFullHeapAndItsOutOfMemoryErrorFireOneAlert(int fullFrom, int errorAt) {
+    lack("process use heap", 990, fullFrom, 600);
+    jvms.log("store-1", "error", "Failed|java.lang.OutOfMemoryError|heap", errorAt, errorAt + 10);
+    List<Long> firing = new ArrayList<>();
+    List<Finding> last = new ArrayList<>();
+
+    Playback.run(
+        jvms.scene.spans(),
+        (findings, second) -> {
+          last.clear();
+          last.addAll(findings);
+          firing.add(Incident.of(findings).stream().filter(it -> it.until().isEmpty()).count());
+        });
+
+    assertThat(firing).isSorted().endsWith(1L);
+    assertThat(Incident.of(last))
+        .singleElement()
+        .matches(each -> each.root().report().kind().equals("exhausted-resource"));
+  }
+
+  @Test
+  void aHintThatJoinsAnIncidentLastsAsLongAsItsEvidence() {
+    jvms.stall("store-1", "lock", 100, 400);
+    lack("process use heap", 990, 110, 400);
+
+    assertThat(jvms.scene.findings())
+        .filteredOn(each -> each.report().kind().equals("stuck-threads"))
+        .singleElement()
+        .matches(each -> each.cause().isPresent(), "is a consequence")
+        .extracting(each -> Scene.seconds(each.until().orElseThrow()))
+        .matches(until -> until > 390, "lasts until the last report");
+  }
+
   /** Reports for 100 s, with these busiest threads in turn. */
   private void useCpu(int thousandths, int from, String... threads) {
     for (int i = 0; i < 10; i++) {
@@ -150,8 +202,12 @@ final class ShortagesTest {
   }
 
   private Scene.Draft shortage(String id, double value, double from, double at) {
+    return shortage("store-1", id, value, from, at);
+  }
+
+  private Scene.Draft shortage(String node, String id, double value, double from, double at) {
     String[] parts = id.split(" ", 3);
-    return jvms.span("store-1", "shortage", at)
+    return jvms.span(node, "shortage", at)
         .with("runtime.shortage.scope", parts[0])
         .with("runtime.shortage.sign", parts[1])
         .with("runtime.shortage.resource", parts[2])

@@ -250,8 +250,9 @@ final class TimeInsideRequestsTest {
     hang("POST /mail", "POST /mail", "socket");
 
     assertThat(alert().rootCause())
-        .matches(
-            "\\d+ requests of `POST /mail` on shop hang, 100 % of the time on a socket in `Mailer.send`.");
+        .isEqualTo(
+            "Requests of `POST /mail` on shop hang, 100 % of the time on a socket in `Mailer.send`.");
+    assertThat(alert().impact()).as("the last report was at 40 s").matches(".* after (59|60) s.");
   }
 
   @ParameterizedTest

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.incident.silence.Silences;
-import io.meshspan.diagnosis.settings.RuleSettings;
 import io.meshspan.store.model.SpanKind;
 import java.io.IOException;
 import java.time.Clock;
@@ -115,11 +114,10 @@ final class TuningTest {
   @Test
   void switchingAnAlertOffLeavesThoseOfItsConsequences() throws IOException {
     List<Finding> findings = replay("kafka-faults", "");
-    RuleSettings rules = settings("rules: [{kind: partition, alert: false}]").rules();
 
     Set<Long> muted =
         Silences.open(Clock.systemUTC(), Optional.empty())
-            .muting(rules::mutes)
+            .with(settings("rules: [{kind: partition, alert: false}]"))
             .silencedBy(findings)
             .keySet();
 

@@ -3,6 +3,8 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
 import io.meshspan.diagnosis.coverage.Coverage;
@@ -299,6 +301,24 @@ final class VerdictTest {
 
     assertThat(row(new LiveBackend(scene.spans()), 55))
         .startsWith("service ok (): Replicas 2/2, Requests/s 20");
+  }
+
+  @ParameterizedTest
+  @MethodSource("spansOfAnyService")
+  void aSpanThatAnyServiceMaySendDoesNotMakeItACluster(String name) {
+    Scene scene = new Scene();
+    serve(scene, "web a", 0, 60, 0);
+    serve(scene, "web b", 0, 60, 0);
+    scene.span("web a", name, 30).add();
+
+    assertThat(row(new LiveBackend(scene.spans()), 55))
+        .startsWith("service ok (): Replicas 2/2, Requests/s 20");
+  }
+
+  static Stream<String> spansOfAnyService() {
+    return FindingKinds.ofBuild().spans().stream()
+        .filter(each -> each.matches("(runtime|spiffe|ml)\\..*"))
+        .sorted();
   }
 
   @Test

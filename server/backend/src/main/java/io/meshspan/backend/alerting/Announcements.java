@@ -2,7 +2,6 @@ package io.meshspan.backend.alerting;
 
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Severity;
 import java.util.HashSet;
 import java.util.Set;
@@ -35,7 +34,7 @@ final class Announcements {
 
   /**
    * Records the incident's root, and returns whether it is news: another fault, a new culprit, more
-   * evidence, another kind or confidence, or data that stops or returns.
+   * evidence, another kind, subject or confidence, or data that stops or returns.
    */
   boolean update(Finding current) {
     FindingReport before = root.report();
@@ -45,6 +44,7 @@ final class Announcements {
             && !now.findingKey().stable().equals(before.findingKey().stable());
     boolean hasChanged =
         !now.kind().equals(before.kind())
+            || !now.subjects().equals(before.subjects())
             || now.confidence() != before.confidence()
             || current.noDataSince().isPresent() != root.noDataSince().isPresent();
     root = current;
@@ -55,9 +55,7 @@ final class Announcements {
   private boolean addNotes() {
     boolean hasMoreEvidence = root.evidenceNoteCount() > evidence;
     evidence = Math.max(evidence, root.evidenceNoteCount());
-    boolean hasNewCulprit =
-        culprits.size() < MAX_CULPRITS
-            && culprits.addAll(root.notes(Note.Type.CAUSE).map(Note::gist).toList());
+    boolean hasNewCulprit = culprits.size() < MAX_CULPRITS && culprits.addAll(root.culprits());
     return hasMoreEvidence || hasNewCulprit;
   }
 }

@@ -65,7 +65,7 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
     this.allSpans = allSpans;
     this.silences =
         Silences.open(scheduler.clock(), directory.map(each -> each.resolve("silences.json")))
-            .muting(key -> settings.current().rules().mutes(key));
+            .with(settings);
     this.files =
         new LocalFiles(directory, new Diagnosis(settings.kinds(), settings), scheduler.now());
     this.evaluator = files.evaluator();

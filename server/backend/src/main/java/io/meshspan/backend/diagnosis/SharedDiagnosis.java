@@ -116,7 +116,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
     this.silenceStore = new SharedSilences(documents, scheduler.clock());
     this.silences =
         new Silences(scheduler.clock(), silenceStore)
-            .muting(key -> settings.current().rules().mutes(key));
+            .with(settings);
     this.nodes = new SharedNodes(documents);
     this.processes =
         new SharedProcesses(

@@ -88,19 +88,18 @@ final class DiagnosisMetrics {
   private void countCauses(Series series, boolean areSilenced) {
     List<Finding> findings = diagnosis.findings();
     Map<Long, String> silencedBy = silences.silencedBy(findings);
-    // The consequences of a hint, or of a finding that the settings mute, alert by themselves.
+    // The consequences of a hint alert by themselves, and so do those that outgrow a silence.
     List<Finding> open =
-        findings.stream().filter(each -> each.isOpen() && !each.report().isHint()).toList();
+        findings.stream()
+            .filter(each -> each.isOpen() && !each.report().isHint())
+            .filter(each -> silencedBy.containsKey(each.id()) == areSilenced)
+            .toList();
     Set<Long> explaining =
         open.stream()
             .map(Finding::id)
             .filter(id -> !Silences.SETTINGS.equals(silencedBy.get(id)))
             .collect(Collectors.toSet());
-    count(
-        series,
-        open.stream()
-            .filter(each -> !explaining.contains(each.cause().orElse(0)))
-            .filter(each -> silencedBy.containsKey(each.id()) == areSilenced));
+    count(series, open.stream().filter(each -> !explaining.contains(each.cause().orElse(0))));
   }
 
   /** A fault alerts even if it is over when it is found, or between two scrapes. */
@@ -111,9 +110,10 @@ final class DiagnosisMetrics {
     count(
         series,
         findings.stream()
-            .filter(each -> !each.isOpen() && !each.isWithdrawn() && each.cause().isEmpty())
+            .filter(each -> !each.isOpen() && !each.isWithdrawn())
+            .filter(each -> each.alertsByItself(silencedBy.keySet()))
             .filter(each -> Math.max(each.foundAt(), each.until().getAsLong()) >= since)
-            .filter(each -> !each.report().isHint() && !silencedBy.containsKey(each.id())));
+            .filter(each -> !each.report().isHint()));
   }
 
   private static void count(Series series, Stream<Finding> findings) {

@@ -13,7 +13,7 @@ import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.incident.silence.FindingMatcher;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.incident.silence.Silence;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import java.io.IOException;

@@ -154,6 +154,23 @@ final class WebhookOutboxTest {
   }
 
   @Test
+  void aShortConsequenceFiresIfOnlyItsCauseIsSilenced() {
+    silenced = Set.of(1L);
+    evaluate(oslo);
+    evaluate(oslo, ended(causedBy(silent(2, "lima"), oslo)));
+
+    assertThat(told()).containsExactly("firing [Firing] lima", "resolved [Resolved] lima");
+  }
+
+  @Test
+  void aFaultThatSpreadsKeepsItsAlertAndIsAnnounced() {
+    evaluate(Findings.of(1, "scarce-resource", "store-1"));
+    evaluate(Findings.of(1, "scarce-resource", "store"));
+
+    assertThat(told()).containsExactly("firing [Firing] store-1", "firing [Update] store-1");
+  }
+
+  @Test
   void aConsequenceThatFiredFirstKeepsItsAlertAndKeepsTheIncidentOpen() {
     Finding lima = silent(2, "lima");
     evaluate(oslo);

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.finding;
 
+import java.util.Set;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -48,9 +49,19 @@ public record Finding(
     return until.isEmpty();
   }
 
+  /** Whether it is not silenced, and has no cause whose alert would stand for it. */
+  public boolean alertsByItself(Set<Long> silenced) {
+    return !silenced.contains(id) && (cause.isEmpty() || silenced.contains(cause.getAsLong()));
+  }
+
   /** The number of its notes with evidence. They may arrive after the finding has opened. */
   public long evidenceNoteCount() {
     return notes(Note.Type.EVIDENCE).count();
+  }
+
+  /** What its notes name as its cause, without their figures. */
+  public List<String> culprits() {
+    return notes(Note.Type.CAUSE).map(Note::gist).toList();
   }
 
   /** Its notes of one type. */

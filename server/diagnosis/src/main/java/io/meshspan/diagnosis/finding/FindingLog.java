@@ -49,6 +49,9 @@ public final class FindingLog {
   /** When a merged finding began according to this backend's rules, by id. */
   private final Map<Long, Long> ownSince = new HashMap<>();
 
+  /** The earlier occurrence of each finding that has reopened an incident in this evaluation. */
+  private final Map<Long, Finding> recurred = new HashMap<>();
+
   /** Until when alerts lasted that were dropped, evicted, or followed by another finding. */
   private final BoundedMap<FindingKey, Long> pastAlerts =
       new BoundedMap<>(MAX_PAST_ALERTS, until -> until, () -> {});
@@ -244,11 +247,9 @@ public final class FindingLog {
 
   private long add(FindingReport report, long now) {
     long id = ++lastId;
-    long incident =
-        latest(report.findingKey())
-            .filter(earlier -> isSameFault(earlier, report))
-            .map(Finding::incident)
-            .orElse(id);
+    Optional<Finding> earlier = latest(report.findingKey()).filter(it -> isSameFault(it, report));
+    earlier.ifPresent(each -> recurred.put(id, each));
+    long incident = earlier.map(Finding::incident).orElse(id);
     latest(report.findingKey())
         .ifPresent(each -> rememberAlert(each.report(), each.until().orElse(now)));
     latestIds.put(report.findingKey().stable(), id);
@@ -265,6 +266,18 @@ public final class FindingLog {
         earlier.report().kind().equals(KindNames.KILL) && !report.kind().equals(KindNames.PAUSE);
     return earlier.cause().isEmpty()
         && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
+  }
+
+  /** The same symptom may have another culprit, which is known only after the explainer has run. */
+  private void separateIfUnrelated(long id, Finding earlier) {
+    Finding later = all.get(id);
+    if (later != null
+        && later.cause().isEmpty()
+        && later.incident() == earlier.incident()
+        && !later.report().findingKey().isAbsence()
+        && !later.culprits().containsAll(earlier.culprits())) {
+      links.unlink(later);
+    }
   }
 
   private long update(Finding finding, FindingReport report) {
@@ -433,6 +446,8 @@ public final class FindingLog {
    */
   public List<Finding> flush(long now) {
     flushedAt = now;
+    recurred.forEach(this::separateIfUnrelated);
+    recurred.clear();
     recoveries.update(open.values().stream().map(each -> all.get(each.id())), this::put, now);
     overflow.summaries(now).forEach(it -> report(it.report(), it.lastSeen(), 5 * SECOND, now));
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.incident;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
@@ -71,13 +73,30 @@ public record Incident(long id, List<Finding> findings) {
 
   /** What supports the root cause: the notes of the root, and then those of its consequences. */
   public List<Note> evidence() {
-    // An earlier occurrence may have had another reason.
-    return Stream.concat(
-            Stream.of(root()), findings.stream().filter(each -> each.cause().isPresent()))
+    Set<String> gists = new HashSet<>();
+    return Stream.concat(Stream.of(root()), current(findings))
         .flatMap(each -> each.notes(Note.Type.EVIDENCE))
-        .distinct()
+        .filter(each -> gists.add(each.gist())) // the same may have older figures
         .limit(MAX_EVIDENCE)
         .toList();
+  }
+
+  /**
+   * Leaves out what has ended with an earlier occurrence, which may have had another reason. The
+   * crashes of a crash loop are one fault.
+   */
+  Stream<Finding> current(List<Finding> some) {
+    if (root().report().findingKey().isAbsence()) {
+      return some.stream().filter(each -> each.cause().isPresent() || each.equals(root()));
+    }
+    Set<Long> ofRoot = new HashSet<>(Set.of(root().id()));
+    for (int known = 0; known < ofRoot.size(); ) {
+      known = ofRoot.size();
+      findings.stream()
+          .filter(each -> ofRoot.contains(each.cause().orElse(0)))
+          .forEach(each -> ofRoot.add(each.id()));
+    }
+    return some.stream().filter(each -> each.isOpen() || ofRoot.contains(each.id()));
   }
 
   /** The findings that decide its state: its alerts, or without any its hints. */

@@ -64,17 +64,22 @@ public final class IncidentDescriber {
         kind.role() == Role.HARM && !hasCulprit && !REASON.matcher(incident.rootCause()).find();
     Optional<Note.Advice> advice =
         root.notes(Note.Type.CAUSE).flatMap(it -> it.advice().stream()).findFirst();
+    // A user has written her kind's title and next step for her own system.
+    boolean isBuiltIn = FindingKinds.ofBuild().byName().containsKey(kind.name());
     boolean hidesSymptom =
         kind.role() == Role.HARM && !incident.rootCause().equals(root.report().sentence());
     Comparator<Finding> relevance =
         comparing((Finding each) -> each.id() == root.id())
             .thenComparing(this::severityOf)
             .thenComparing(Finding::isOpen);
-    List<Finding> ranked = incident.decisive().stream().sorted(relevance.reversed()).toList();
+    List<Finding> ranked = 
+        incident.current(incident.decisive()).sorted(relevance.reversed()).toList();
     FindingNames names = new FindingNames(root.report());
+    String nextStep = nextStep(root, names);
     return new IncidentFields(
         incident,
         advice
+            .filter(any -> isBuiltIn)
             .map(it -> Texts.shortened(it.title(), FindingNames.MAX_TITLE))
             .orElseGet(() -> names.title(titleOf(root.report()))),
         ranked.stream()
@@ -82,7 +87,7 @@ public final class IncidentDescriber {
                 comparing((Finding each) -> !silenced.contains(each.id()))
                     .thenComparing(this::severityOf))
             .map(this::severityOf)
-            .orElseThrow(),
+            .orElseGet(() -> severityOf(root)),
         incident.rootCause() + (isSymptomOnly ? SYMPTOM_ONLY : ""),
         isSymptomOnly,
         withEvent(
@@ -90,7 +95,10 @@ public final class IncidentDescriber {
                 .or(() -> worstHarm(ranked, root))
                 .orElse(hidesSymptom ? root.report().sentence() : ""),
             ranked),
-        advice.map(Note.Advice::nextStep).orElseGet(() -> nextStep(root, names)),
+        advice
+            .filter(any -> isBuiltIn || nextStep.isEmpty())
+            .map(Note.Advice::nextStep)
+            .orElse(nextStep),
         names.command(),
         ranked.stream().flatMap(each -> runbookOf(each.report()).stream()).findFirst().orElse(""));
   }
@@ -105,7 +113,8 @@ public final class IncidentDescriber {
     return kinds.get(finding.report().kind());
   }
 
-  private Severity severityOf(Finding finding) {
+  /** The severity of one finding by itself. */
+  public Severity severityOf(Finding finding) {
     if (finding.report().isHint()) {
       return Severity.INFO;
     }

@@ -47,6 +47,9 @@ public final class Linker {
   private final Topology topology;
   private final Supplier<FindingKinds> kinds;
 
+  /** The ids of findings whose links may change merely because they go on. */
+  private final Set<Long> unsettled = new HashSet<>();
+
   private record Link(Finding cause, Route route, boolean hadEnded) {}
 
   public Linker(FindingLog log, Topology topology, Supplier<FindingKinds> kinds) {
@@ -59,6 +62,8 @@ public final class Linker {
   /** Compares only the pairs in which a finding has changed, as there may be a thousand. */
   public void link(long now) {
     Set<Long> changed = new HashSet<>(links.takeChanged());
+    changed.addAll(unsettled);
+    unsettled.clear();
     topology
         .update(key -> log.latest(key).isPresent())
         .forEach(key -> log.latest(key).ifPresent(each -> changed.add(each.id())));
@@ -78,20 +83,60 @@ public final class Linker {
         .filter(
             each -> each.isOpen() || Math.max(each.foundAt(), log.endOf(each)) > now - LATE_CAUSE)
         .sorted(upstreamFirst.reversed())
-        .forEach(each -> link(each, changed.contains(each.id()) ? all : changedOnes));
+        .forEach(
+            each -> {
+              boolean isChanged =
+                  changed.contains(each.id()) || changed.contains(each.cause().orElse(0));
+              link(each, isChanged ? all : changedOnes);
+              handOver(each, all);
+            });
   }
 
-  /** A link stays until there is a closer one, since a finding that leaves may fire a new alert. */
   private void link(Finding effect, List<Finding> candidates) {
     Optional<Link> present = links.causeOf(effect).flatMap(each -> linkOf(each, effect));
     Optional<Link> better =
         candidates.stream()
             .flatMap(each -> linkOf(each, effect).stream())
-            .filter(each -> present.isEmpty() || each.route().compareTo(present.get().route()) < 0)
+            .filter(each -> present.isEmpty() || replaces(each, present.get(), effect))
             .filter(
                 each -> each.route() == Route.TRACED || !links.descendsFrom(each.cause(), effect))
             .min(BEST_FIRST);
     better.ifPresent(each -> links.link(effect, each.cause()));
+  }
+
+  /**
+   * A finding that leaves its incident may fire a new alert. So a link gives way only to a closer
+   * one, or to any better one if its cause was last seen before the effect began.
+   */
+  private boolean replaces(Link other, Link present, Finding effect) {
+    long precision = kindOf(effect.report()).causality().precisionNanos();
+    return log.endOf(present.cause()) < effect.report().since() - precision
+        ? BEST_FIRST.compare(other, present) < 0
+        : other.route().compareTo(present.route()) < 0;
+  }
+
+  /** A finding that outlasts its cause belongs to a fault that began before it could recover. */
+  private void handOver(Finding effect, List<Finding> all) {
+    Optional<Finding> cause = links.causeOf(effect).filter(each -> !each.isOpen());
+    if (!effect.isOpen() || cause.isEmpty()) {
+      return;
+    }
+    long endedAt = log.endOf(cause.get());
+    FindingKind kind = kindOf(effect.report());
+    long recoveredBy = endedAt + kind.causality().lagNanos() + RECOVERY;
+    Optional<Finding> successor =
+        all.stream()
+            .filter(each -> each.isOpen() && !each.report().isHint())
+            .filter(each -> each.report().since() > endedAt && each.report().since() < recoveredBy)
+            .filter(each -> kindOf(each.report()).mayCause(kind))
+            .filter(each -> routeBetween(each.report(), effect.report()).isPresent())
+            .filter(each -> !links.descendsFrom(each, effect))
+            .findFirst();
+    if (successor.isPresent() && log.endOf(effect) > recoveredBy) {
+      links.link(effect, successor.get());
+    } else if (successor.isPresent()) {
+      unsettled.add(effect.id());
+    }
   }
 
   /** A hint that has become an alert may be a fault of its own, or even explain its cause. */
@@ -119,8 +164,14 @@ public final class Linker {
       return Optional.empty();
     }
     long end = log.endOf(cause);
-    return route(cause.report(), end, effect)
-        .map(route -> new Link(cause, route, !cause.isOpen() && end < effect.report().since()));
+    Optional<Route> route = route(cause.report(), end, effect);
+    if (route.isEmpty()
+        && cause.isOpen()
+        && end < effect.foundAt()
+        && route(cause.report(), effect.foundAt(), effect).isPresent()) {
+      unsettled.add(cause.id()); // its reports may only be late
+    }
+    return route.map(it -> new Link(cause, it, !cause.isOpen() && end < effect.report().since()));
   }
 
   private Optional<Route> route(FindingReport cause, long causeEnd, Finding finding) {
@@ -141,8 +192,8 @@ public final class Linker {
 
     boolean isPrompt = effect.since() - after.lagNanos() - cause.since() <= REACH;
     boolean mayBuildUp = mayCause && after.buildsUp();
-    return topology
-        .route(cause, causeKind.role(), effect, effectKind.role())
+    boolean isBroken = mayCause && causeKind.role() == Role.FAULT;
+    return routeBetween(cause, effect)
         .filter(route -> mayCause || isReaction || route == Route.SAME_PLACE)
         .filter(
             route ->
@@ -150,8 +201,12 @@ public final class Linker {
                     // Those who depend on a component are affected only while it is at fault.
                     ? mayBuildUp
                         || (isPrompt && effect.since() - after.precisionNanos() <= causeEnd)
-                    // A broken member stays a risk to its cluster for as long as it is broken.
-                    : mayBuildUp || isPrompt || (mayCause && causeKind.role() == Role.FAULT));
+                    // A cluster that has coped with a broken member needs a second fault to fail.
+                    : mayBuildUp || isPrompt || (isBroken && route == Route.SAME_PLACE));
+  }
+
+  private Optional<Route> routeBetween(FindingReport cause, FindingReport effect) {
+    return topology.route(cause, kindOf(cause).role(), effect, kindOf(effect).role());
   }
 
   /** Whether the cause began first, and lasted about as long, within what each kind can measure. */

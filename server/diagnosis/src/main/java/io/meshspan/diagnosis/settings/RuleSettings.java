@@ -5,7 +5,7 @@ import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Severity;
-import io.meshspan.diagnosis.incident.silence.FindingMatcher;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

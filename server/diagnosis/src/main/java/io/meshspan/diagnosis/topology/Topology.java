@@ -25,6 +25,7 @@ public final class Topology {
   private final Map<FindingKey, Upstream> upstream = new HashMap<>();
   private final Map<FindingKey, Set<Place>> downstream = new HashMap<>();
   private final Map<FindingKey, Optional<FindingKey>> traced = new HashMap<>();
+  private final Map<FindingKey, Optional<FindingKey>> outcomes = new HashMap<>();
   private final Set<FindingKey> changed = new HashSet<>();
 
   private record Upstream(Set<Place> places, long beganBy) {}
@@ -56,6 +57,11 @@ public final class Topology {
     put(traced, finding, cause.map(FindingKey::stable));
   }
 
+  /** Declares the finding, if any, of which this one has warned, however long before. */
+  public void endsIn(FindingKey warning, Optional<FindingKey> outcome) {
+    put(outcomes, warning, outcome.map(FindingKey::stable));
+  }
+
   private <T> void put(Map<FindingKey, T> edges, FindingKey finding, T value) {
     if (!value.equals(edges.put(finding.stable(), value))) {
       changed.add(finding.stable());
@@ -64,18 +70,18 @@ public final class Topology {
 
   /** Forgets the edges of findings that are gone, and returns those whose edges have changed. */
   public Set<FindingKey> update(Predicate<FindingKey> exists) {
-    Stream.of(upstream, downstream, traced)
+    Stream.of(upstream, downstream, traced, outcomes)
         .forEach(each -> each.keySet().removeIf(exists.negate()));
     Set<FindingKey> all = Set.copyOf(changed);
     changed.clear();
     return all;
   }
 
-  /** Whether traces show that one finding's bad requests pass through another. */
+  /** Whether a detector has declared that one finding explains the other. */
   public boolean isTraced(FindingKey cause, FindingKey effect) {
-    return traced
-        .getOrDefault(effect.stable(), Optional.empty())
-        .equals(Optional.of(cause.stable()));
+    Optional<FindingKey> declared = Optional.of(cause.stable());
+    return declared.equals(traced.get(effect.stable()))
+        || declared.equals(outcomes.get(effect.stable()));
   }
 
   /** Returns the closest route from one finding to another that is not {@link #isTraced}. */

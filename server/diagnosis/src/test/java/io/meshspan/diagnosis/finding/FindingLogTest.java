@@ -49,4 +49,19 @@ final class FindingLogTest {
 
     assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 1L);
   }
+
+  @ParameterizedTest
+  @CsvSource({"A lock is held for 9 s., 1", "The pool is full., 2", "'', 2"})
+  void aSymptomThatReturnsReopensItsIncidentOnlyWithTheSameCulprit(String culprit, long incident) {
+    FindingKey key = findingKey("slow-service");
+    report(key.kind(), 100, 103);
+    log.annotate(key, List.of(new Note(Note.Type.CAUSE, "A lock is held for 2 s.")));
+    log.end(key, 105 * SECOND);
+    var unused = log.flush(105 * SECOND);
+
+    report(key.kind(), 130, 133);
+    log.annotate(key, culprit.isEmpty() ? List.of() : List.of(new Note(Note.Type.CAUSE, culprit)));
+
+    assertThat(log.flush(133 * SECOND)).extracting(Finding::incident).containsExactly(incident);
+  }
 }

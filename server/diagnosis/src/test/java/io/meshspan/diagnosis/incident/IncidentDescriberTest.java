@@ -282,4 +282,41 @@ final class IncidentDescriberTest {
     add("stuck-consumer", BILLING);
     assertThat(fields().command()).isEmpty();
   }
+
+  @Test
+  void aCulpritDoesNotReplaceTheTitleAndNextStepOfAUsersKind() {
+    Note.Advice advice = new Note.Advice("Sleeping threads: web", "Find out why.");
+    add("full-outbox", WEB)
+        .notes
+        .add(new Note(Note.Type.CAUSE, "It sleeps.", Optional.empty(), false, Optional.of(advice)));
+
+    IncidentFields fields = fields(OWN_KIND);
+
+    assertThat(fields.title()).isEqualTo("full-outbox: web");
+    assertThat(fields.rootCause()).isEqualTo("It sleeps.");
+    assertThat(fields.nextStep()).startsWith("Drain web");
+  }
+
+  @Test
+  void aFaultThatRecursDoesNotKeepTheImpactOfItsEarlierOccurrence() {
+    add("slow-service", WEB);
+    add("affected-service", WEB)
+        .notes
+        .add(new Note(Note.Type.IMPACT, "All orders fail.", Optional.empty(), true));
+    drafts.forEach(each -> each.until = OptionalLong.of(1));
+    Draft again = add("slow-service", WEB);
+    again.cause = OptionalLong.empty();
+    again.notes.add(new Note(Note.Type.IMPACT, "Quotes are slow."));
+
+    assertThat(fields().impact()).isEqualTo("Quotes are slow.");
+    assertThat(fields().severity()).isEqualTo(Severity.WARNING);
+  }
+
+  @Test
+  void evidenceThatDiffersOnlyInItsFiguresIsShownOnce() {
+    add("kill", BROKER).notes.add(new Note(Note.Type.EVIDENCE, "It was blocked for 19 s."));
+    add("out-of-sync", BROKER).notes.add(new Note(Note.Type.EVIDENCE, "It was blocked for 5 s."));
+
+    assertThat(incident().evidence()).hasSize(1);
+  }
 }

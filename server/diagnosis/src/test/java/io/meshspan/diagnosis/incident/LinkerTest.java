@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.incident;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
@@ -49,10 +50,14 @@ final class LinkerTest {
   /** Evaluates once, with a new finding and all that have not ended. */
   private FindingKey find(FindingKey key, Confidence confidence, int since, int now) {
     ongoing.add(new FindingReport(key, false, "", since * SECOND, confidence, "", List.of()));
+    evaluate(now);
+    return key;
+  }
+
+  private void evaluate(int now) {
     ongoing.forEach(each -> log.report(each, now * SECOND, FindingLog.EXPIRY, now * SECOND));
     linker.link(now * SECOND);
     var unused = log.flush(now * SECOND);
-    return key;
   }
 
   private void end(FindingKey key, int at) {
@@ -206,5 +211,53 @@ final class LinkerTest {
 
     assertThat(roots()).containsExactly(slow);
     assertThat(log.findings()).extracting(Finding::incident).containsOnly(1L);
+  }
+
+  @Test
+  void aCauseWhoseReportsLagIsLinkedOnceTheyCatchUp() {
+    FindingKey disk = on("a", "hung-disk");
+    FindingReport late =
+        new FindingReport(disk, false, "", 70 * SECOND, Confidence.LIKELY, "", List.of());
+    find(onCluster("no-leader"), 100, 105);
+
+    for (long now = 106; now < 130; now++) {
+      log.report(late, (now - 30) * SECOND, FindingLog.EXPIRY, now * SECOND);
+      evaluate((int) now);
+    }
+
+    assertThat(roots()).containsExactly(disk);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"130, 1", "1900, 2"})
+  void aBrokenMemberDoesNotExplainWhatHitsItsClusterMuchLater(int since, int incidents) {
+    find(on("a", "kill"), 100, 102);
+    find(onCluster("no-leader"), since, since + 5);
+
+    assertThat(roots()).hasSize(incidents);
+  }
+
+  @Test
+  void aCrashThatIsFoundLateTakesItsConsequenceFromAFaultThatHadEnded() {
+    end(find(on("b", "pause"), 100, 102), 120);
+    FindingKey harm = find(onCluster("expired-sessions"), 126, 126);
+
+    FindingKey crash = find(on("c", "kill"), 125, 128);
+
+    assertThat(causeOf(harm)).contains(crash);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"125, 200, c", "125, 140, b", "190, 300, b"})
+  void aConsequenceThatOutlastsItsCauseMovesToTheFaultThatProlongsIt(
+      int crashAt, int harmUntil, String culprit) {
+    FindingKey pause = find(on("b", "pause"), 100, 102);
+    FindingKey harm = find(onCluster("no-leader"), 101, 105);
+    end(pause, 120);
+
+    find(on("c", "kill"), crashAt, crashAt + 3);
+    IntStream.range(crashAt + 4, harmUntil).forEach(this::evaluate);
+
+    assertThat(causeOf(harm).orElseThrow().nodes()).containsExactly(culprit);
   }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.score;
 
+import java.util.stream.Stream;
 import io.meshspan.diagnosis.Playback;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
@@ -112,6 +113,13 @@ final class IncidentHistory {
     return finding.report().subjects().stream()
         .map(each -> each.text() + "\n")
         .collect(Collectors.joining("", "", finding.report().sentence()));
+  }
+
+  /** All that it has ever said. */
+  Stream<String> texts() {
+    return states.values().stream()
+        .flatMap(it -> Stream.concat(Stream.of(it.rootCause(), it.text()), it.evidence().stream()))
+        .distinct();
   }
 
   double firstSeen() {

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.score;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.regex.Pattern;
 import io.meshspan.diagnosis.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,11 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("reference")
 final class PinnedRecordingsTest {
   private static final String UPDATE = "./mvnw -Pquick,reference -pl server/diagnosis -am test";
+  private static final Pattern PERCENT = Pattern.compile("(?<![\\d.])(\\d{3,9}) %");
 
   @ParameterizedTest
   @MethodSource("io.meshspan.diagnosis.Recording#all")
   void aRecordingGivesExactlyItsPinnedIncidents(Path recording) throws IOException {
     Scorecard card = Scoreboard.play(recording);
+    assertThat(card.notices().stream().flatMap(each -> each.incident().texts()))
+        .noneMatch(PinnedRecordingsTest::hasImpossibleShare);
     String actual =
         Stream.of(
                 Stream.of("# Written by " + UPDATE),
@@ -37,6 +41,10 @@ final class PinnedRecordingsTest {
     }
 
     assertThat(pinned).as("if the change is intended, run %s", UPDATE).hasContent(actual);
+  }
+
+  private static boolean hasImpossibleShare(String text) {
+    return PERCENT.matcher(text).results().anyMatch(each -> Integer.parseInt(each.group(1)) > 100);
   }
 
   private static String describe(Verdict verdict) {

@@ -7,6 +7,11 @@ import java.util.stream.IntStream;
 
 /** One resource of a {@code runtime.resources}. The limit is 0 if none is known. */
 public record ResourceUse(String name, long used, long limit) {
+  /** A rate that was measured across a pause may exceed what the CPUs can do. */
+  public ResourceUse {
+    used = name.equals("processors") && limit > 0 ? Math.min(used, limit) : used;
+  }
+
   public static List<ResourceUse> read(SpanFields span) {
     List<String> names = span.texts(AttributeNames.RUNTIME_RESOURCES_NAMES);
     long[] used = span.numbers(AttributeNames.RUNTIME_RESOURCES_USED, names.size());

@@ -13,7 +13,7 @@ import io.meshspan.backend.api.parameters.JsonParameter;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.finding.FindingKinds;
-import io.meshspan.diagnosis.incident.silence.FindingMatcher;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.summary.SummaryJson;
 import io.meshspan.diagnosis.support.DurationText;

@@ -1,7 +1,6 @@
 package io.meshspan.backend.api.findings;
 
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.finding.Note;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -97,17 +96,13 @@ final class EventLog {
     return !before.until().equals(now.until())
         || before.isWithdrawn() != now.isWithdrawn()
         || !before.noDataSince().equals(now.noDataSince())
-        || !before.report().kind().equals(now.report().kind())
+        || !before.report().findingKey().equals(now.report().findingKey())
         || before.report().confidence() != now.report().confidence()
         || before.evidenceNoteCount() < now.evidenceNoteCount()
-        || now.notes(Note.Type.CAUSE).anyMatch(each -> !culprits(before).contains(each.gist()))
+        || !before.culprits().containsAll(now.culprits())
         || before.incident() != now.incident()
         || !before.cause().equals(now.cause())
         || (now.isOpen() && !old.silence().equals(silence));
-  }
-
-  private static List<String> culprits(Finding finding) {
-    return finding.notes(Note.Type.CAUSE).map(Note::gist).toList();
   }
 
   /**

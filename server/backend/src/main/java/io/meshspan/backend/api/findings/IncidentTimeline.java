@@ -1,5 +1,6 @@
 package io.meshspan.backend.api.findings;
 
+import io.meshspan.diagnosis.incident.Incident;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.api.endpoint.NotFoundException;
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
 public record IncidentTimeline(long incident, String title, List<Entry> entries, int omitted) {
   /** Starts and exits this close to the incident belong to it. */
   private static final long MARGIN = Times.MINUTE;
+
+  /** A caller's request begins just before the call that fails it. The cause is listed first. */
+  private static final long SAME_TIME = Times.SECOND;
 
   private static final int MAX_NODES = 20;
   private static final int MAX_ALIKE = 4;
@@ -91,30 +95,38 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
                         "There is no incident " + id + ". Take its number from the findings."));
     List<Finding> findings = all.stream().filter(each -> each.incident() == incident).toList();
     Map<Object, Entry> distinct = new LinkedHashMap<>();
-    findings.forEach(each -> add(each, distinct));
+    findings.stream()
+        .filter(each -> findings.stream().noneMatch(it -> it.id() == each.cause().orElse(0)))
+        .forEach(root -> addWithConsequences(root, root.report().since(), findings, distinct));
     long nowNanos = ChronoUnit.NANOS.between(Instant.EPOCH, now);
     long since = findings.stream().mapToLong(each -> each.report().since()).min().orElseThrow();
     long until =
         findings.stream().mapToLong(each -> each.until().orElse(nowNanos)).reduce(since, Math::max);
     addProcesses(queries, new TimeRange(since, until).widenedBy(MARGIN), distinct);
     List<Entry> entries = shortened(distinct.values());
-    FindingReport cause =
-        findings.stream()
-            .reduce((older, newer) -> newer.cause().isEmpty() ? newer : older)
-            .orElseThrow()
-            .report();
+    FindingReport cause = new Incident(incident, findings).root().report();
     String title = cause.title() + " (" + String.join(", ", cause.subjectTexts()) + ")";
     return new IncidentTimeline(incident, title, entries, distinct.size() - entries.size());
   }
 
-  private static void add(Finding finding, Map<Object, Entry> into) {
+  private static void addWithConsequences(
+      Finding finding, long beganAt, List<Finding> all, Map<Object, Entry> into) {
+    add(finding, beganAt, into);
+    for (Finding each : all) {
+      if (each.cause().orElse(0) == finding.id()) {
+        long since = each.report().since();
+        boolean isTie = since < beganAt && beganAt - since < SAME_TIME;
+        addWithConsequences(each, isTie ? beganAt : since, all, into);
+      }
+    }
+  }
+
+  private static void add(Finding finding, long beganAt, Map<Object, Entry> into) {
     FindingReport report = finding.report();
     MeshId mesh = report.mesh();
     List<String> nodes = report.nodes().distinct().limit(MAX_NODES).toList();
     Optional<TraceId> trace = report.evidence().stream().map(SpanRef::trace).findFirst();
-    Entry began =
-        new Entry(
-            report.since(), Type.BEGAN, mesh, nodes, report.title(), report.sentence(), trace);
+    Entry began = new Entry(beganAt, Type.BEGAN, mesh, nodes, report.title(), report.sentence(), trace);
     into.put(began, began);
     long until = finding.until().orElse(0);
     if (until - report.since() >= Times.SECOND) {
@@ -192,19 +204,18 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
    * Keeps the first entries and the last of each series, such as a crash loop, and of the whole.
    */
   private static List<Entry> shortened(Collection<Entry> all) {
-    Comparator<Entry> order =
-        Comparator.comparingLong(Entry::at).thenComparing(Entry::type).thenComparing(Entry::text);
+    List<Entry> sorted =
+        all.stream().sorted(Comparator.comparingLong(Entry::at).thenComparing(Entry::type)).toList();
     Function<Entry, List<?>> series =
         each ->
             each.type() == Type.BEGAN || each.type() == Type.ENDED
                 ? List.of(each.type(), each.title())
                 : List.of(each.type(), each.nodes());
-    List<Entry> kept =
-        all.stream().sorted(order).collect(Collectors.groupingBy(series)).values().stream()
+    Set<Entry> kept =
+        sorted.stream().collect(Collectors.groupingBy(series)).values().stream()
             .flatMap(alike -> firstAndLast(alike, MAX_ALIKE))
-            .sorted(order)
-            .toList();
-    return firstAndLast(kept, MAX_ENTRIES).toList();
+            .collect(Collectors.toSet());
+    return firstAndLast(sorted.stream().filter(kept::contains).toList(), MAX_ENTRIES).toList();
   }
 
   private static Stream<Entry> firstAndLast(List<Entry> entries, int limit) {

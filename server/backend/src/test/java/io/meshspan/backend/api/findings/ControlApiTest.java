@@ -103,6 +103,22 @@ final class ControlApiTest {
   }
 
   @Test
+  void aConsequenceThatOutgrowsASilenceIsCounted(@TempDir Path data) throws Exception {
+    Finding crash = Findings.of(1, "kill", "oslo");
+    Finding outage = Findings.causedBy(Findings.of(2, "stalled-partitions", "lima"), crash);
+    new FindingsFile(data.resolve("findings.json")).write(List.of(crash, outage), outage.foundAt());
+
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      call(backend, "POST", "silences", "{'subject': 'oslo', 'for': '1d'}");
+
+      assertThat(metrics(backend))
+          .contains(
+              "meshspan_findings{confidence=\"certain\",kind=\"stalled-partitions\"} 1",
+              "meshspan_findings_silenced{confidence=\"certain\",kind=\"kill\"} 1");
+    }
+  }
+
+  @Test
   void theListSaysWhatIsWatchedAndWhatIsNot() throws Exception {
     try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
       stallOsloInTwoMeshes(backend);

@@ -15,7 +15,7 @@ import io.meshspan.backend.alerting.Findings;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.backend.task.TaskHealth;
 import io.meshspan.diagnosis.finding.Finding;
-import io.meshspan.diagnosis.incident.silence.FindingMatcher;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.incident.silence.Silence;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;

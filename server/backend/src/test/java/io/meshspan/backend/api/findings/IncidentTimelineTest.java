@@ -67,4 +67,22 @@ final class IncidentTimelineTest {
               """);
     }
   }
+
+  @Test
+  void aCauseComesBeforeAConsequenceThatBeganAtTheSameTime() {
+    Finding cause = Findings.silent(3, "oslo", SINCE);
+    List<Finding> all =
+        List.of(
+            Findings.causedBy(Findings.silent(1, "bern", SINCE), cause),
+            Findings.causedBy(Findings.silent(2, "lima", SINCE - 4 * Times.MILLI), cause),
+            cause);
+
+    try (SpanStore store = new MemoryStore(new StoreLimits(100, 100, 1 << 20))) {
+      Instant now = Instant.EPOCH.plusNanos(SINCE);
+
+      assertThat(IncidentTimeline.of(3, all, QueryService.of(store), now).entries())
+          .flatMap(IncidentTimeline.Entry::nodes)
+          .containsExactly("oslo", "bern", "lima");
+    }
+  }
 }

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.jvm;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.report.Sentence;
 import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.report.Statement;
@@ -108,11 +109,18 @@ public record Clue(
     return sentence.apply(List.of(node.name())).text();
   }
 
-  /** Describes the same evidence of several nodes, with the figures of the first. */
+  /** Describes the same evidence of several nodes, with one sentence for each state that it has. */
   public static Statement describe(List<Clue> same) {
-    return same.get(0)
-        .sentence()
-        .apply(same.stream().map(each -> each.node().name()).distinct().toList());
+    return grouped(same.stream(), each -> each.counter().map(CounterReport::state).orElse(""))
+        .stream()
+        .map(
+            alike ->
+                alike
+                    .get(0)
+                    .sentence()
+                    .apply(alike.stream().map(each -> each.node().name()).distinct().toList()))
+        .reduce(Sentence.BOTH::with)
+        .orElseThrow();
   }
 
   public static Clue earliest(List<Clue> clues) {
@@ -121,8 +129,12 @@ public record Clue(
 
   /** Groups clues by {@link #group}, and keeps their order. */
   public static Collection<List<Clue>> grouped(Stream<Clue> clues) {
+    return grouped(clues, Clue::group);
+  }
+
+  private static Collection<List<Clue>> grouped(Stream<Clue> clues, Function<Clue, String> key) {
     return clues
-        .collect(Collectors.groupingBy(Clue::group, LinkedHashMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 }

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.detect.jvm;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import java.util.Optional;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
@@ -88,10 +89,21 @@ final class EvidenceFindings {
         report(key, same, isFault && !isHarm ? Confidence.CERTAIN : Confidence.VERY_LIKELY);
         if (isHarm) { // a fault of any node of a cluster may affect the clients of another
           reporter.topology().dependsOn(key, Place.of(service.findingKey(key.kind())));
+        } else if (key.kind().equals(KindNames.SCARCE_RESOURCE)) {
+          reporter.topology().endsIn(key, exhaustionOf(same));
         }
       }
     }
     service.raised().clear();
+  }
+
+  /** The open finding, if any, that one of these nodes has run out of a resource. */
+  private Optional<FindingKey> exhaustionOf(List<Clue> same) {
+    return Stream.concat(
+            same.stream().map(each -> each.node().findingKey(KindNames.EXHAUSTED_RESOURCE)),
+            Stream.of(service.findingKey(KindNames.EXHAUSTED_RESOURCE)))
+        .filter(reporter::isOpen)
+        .findFirst();
   }
 
   /**
@@ -102,7 +114,8 @@ final class EvidenceFindings {
     Predicate<Clue> isHint =
         each ->
             each.severity() == Clue.Severity.HINT
-                && each.lastAt() > each.node().explainedUntil(each) + AFTERMATH;
+                && (each.lastAt() > each.node().explainedUntil(each) + AFTERMATH
+                    || isOpenConsequence(each));
     for (List<Clue> same : groups(service.nodes().stream(), isHint)) {
       FindingKey key = keyOf(same);
       if (reporter.isOpen(key)) {
@@ -113,6 +126,14 @@ final class EvidenceFindings {
         report(key, same, Confidence.POSSIBLE);
       }
     }
+  }
+
+  /** A hint that has joined an open incident would otherwise end while its evidence goes on. */
+  private boolean isOpenConsequence(Clue clue) {
+    return Stream.of(clue.node().findingKey(clue.kind()), service.findingKey(clue.kind()))
+        .filter(key -> leads(clue, key))
+        .flatMap(key -> reporter.causeChain(key).stream().skip(1))
+        .anyMatch(cause -> reporter.isOpen(cause.findingKey()));
   }
 
   /** The same evidence on several nodes is one finding about their service, until it is over. */

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.jvm;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.finding.report.Statement;
 import io.meshspan.diagnosis.detect.jvm.Clue.Severity;
 import io.meshspan.diagnosis.detect.jvm.Weight.Novelty;
 import io.meshspan.diagnosis.detect.jvm.Weight.Strength;
@@ -167,7 +168,10 @@ final class Shortages implements ClueSource {
     boolean isKnown =
         report.use().type().equals("volume")
             && had(reporter, report, KindNames.FILLING_DISK, KindNames.FAILED_DISK);
-    boolean isOwn = !isKnown && !reporter.isOpen(node.findingKey(KindNames.EXHAUSTED_RESOURCE));
+    boolean isOwn =
+        !isKnown
+            && (severity == Severity.ALERT
+                || !reporter.isOpen(node.findingKey(KindNames.EXHAUSTED_RESOURCE)));
     Severity reported = when(lasts && isOwn && report.goesOnAt(time), severity);
     Weight weight =
         isSpinning
@@ -186,17 +190,24 @@ final class Shortages implements ClueSource {
         reported,
         // A resource that is nearly used up does no harm yet. Waiting for one does.
         reported == Severity.HINT && !report.isOfUse(),
-        names ->
-            isSpinning
-                ? Sentence.SPINNING.with(
-                    names,
-                    report.thread(),
-                    report.function(),
-                    report.use().figures(),
-                    report.use().amount(report.usual()))
-                : Sentence.SHORTAGE.with(names, report.words()),
+        names -> describe(report, isSpinning, names),
         report,
         entry.span());
+  }
+
+  /** The figures are those of this node. */
+  private Statement describe(ShortageReport report, boolean isSpinning, List<String> names) {
+    Statement own =
+        isSpinning
+            ? Sentence.SPINNING.with(
+                node.name(),
+                report.thread(),
+                report.function(),
+                report.use().figures(),
+                report.use().amount(report.usual()))
+            : Sentence.SHORTAGE.with(node.name(), report.words());
+    List<String> peers = names.stream().filter(each -> !each.equals(node.name())).toList();
+    return peers.isEmpty() ? own : Sentence.SHORTAGE_OF_PEERS.with(own, peers);
   }
 
   private Weight weightOfNote(ShortageReport report, Reporter reporter) {

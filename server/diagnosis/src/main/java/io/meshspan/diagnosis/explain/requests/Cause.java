@@ -47,7 +47,7 @@ enum Cause {
   SPENDS("{0} on {1} spends {2} of its self time {3}."),
   REQUESTS_SPEND("Slow requests of {1}, such as {0}, spend {2} of their self time {3}."),
   CALLS_SPEND("Calls from {1} to {0} spend {2} of their time {3}."),
-  HANG("{0} requests of {1} on {2} hang, {3} of the time {4}."),
+  HANG("Requests of {0} on {1} hang, {2} of the time {3}."),
   REPEATS(
       "{0} on {1} makes {2} calls of {3} to {4} per request (an N+1 pattern).",
       "Too many calls per request: {1} to {4}",

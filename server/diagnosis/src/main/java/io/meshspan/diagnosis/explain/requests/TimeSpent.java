@@ -137,7 +137,6 @@ record TimeSpent(RequestLog log, ActivityLog activities, ServiceFault fault, lon
             spot ->
                 explain(
                     Cause.HANG.with(
-                        requests.size(),
                         requests.stream()
                             .map(each -> Texts.code(each.ref().name()))
                             .distinct()

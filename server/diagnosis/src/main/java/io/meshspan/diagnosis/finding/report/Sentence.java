@@ -274,6 +274,8 @@ public enum Sentence {
   LOGGED_REPEATEDLY("{0} logged {1} times within {2}: {3}"),
   LOGGED_BY_SEVERAL("{0} logged the same, one of them {1} times within {2}: {3}"),
   LOGGED_ERROR("{0} logged {1}, {2} times within {3}." + Note.LOG_TEXT + "{4}"),
+  LOGGED_ERROR_BY_SEVERAL(
+      "{0} logged {1}, one of them {2} times within {3}." + Note.LOG_TEXT + "{4}"),
   LOGGING_FAILED("The logging of {0} failed: {1}"),
   THREAD_DIED("Thread {1} of {0} died with {2}"),
   THREAD("Thread {1} of {0} has"),
@@ -281,7 +283,10 @@ public enum Sentence {
   WHOLE_POOL("All {2} threads of a pool of {0}, such as {1}, have"),
   THREADS_OF_SEVERAL("Threads of {0}, such as {1}, have"),
   STALLED("{0} been {1} for {2}.{3}"),
+  STALLED_ON_SEVERAL("{0} been {1}, one of them for {2}.{3}"),
   SHORTAGE("On {0}, {1}"),
+  SHORTAGE_OF_PEERS("{0} The same resource is short on {1}."),
+  BOTH("{0} {1}"),
   SPINNING("Thread {1} of {0} keeps a CPU busy in {2}: CPU usage is {3}, up from {4}."),
 
   PROPOSAL_EXECUTED("A proposal was executed."),

@@ -1,5 +1,13 @@
 package io.meshspan.diagnosis.incident.silence;
 
+import io.meshspan.diagnosis.settings.SettingsSource;
+import io.meshspan.diagnosis.settings.RuleSettings;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.incident.IncidentDescriber;
+import io.meshspan.diagnosis.finding.Subject;
+import java.util.Set;
+import java.util.Objects;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
@@ -15,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The silences of a backend. Thread-safe; readers never wait for the store. */
@@ -30,23 +37,26 @@ public final class Silences {
   /** How long a consequence may outlast its silenced cause before it counts as a fault itself. */
   private static final long AFTERMATH = Duration.ofMinutes(1).toNanos();
 
+  /** What begins further from the start of a silenced finding was not expected with it. */
+  private static final long PROMPT = Duration.ofMinutes(1).toNanos();
+
   private final Clock clock;
   private final SilenceStore store;
-  private final Predicate<FindingKey> isMuted;
+  private final SettingsSource settings;
 
   public Silences(Clock clock, SilenceStore store) {
-    this(clock, store, any -> false);
+    this(clock, store, DiagnosisSettings.DEFAULTS);
   }
 
-  private Silences(Clock clock, SilenceStore store, Predicate<FindingKey> isMuted) {
+  private Silences(Clock clock, SilenceStore store, SettingsSource settings) {
     this.clock = clock;
     this.store = store;
-    this.isMuted = isMuted;
+    this.settings = settings;
   }
 
-  /** Returns silences that also mute these findings, but not their consequences. */
-  public Silences muting(Predicate<FindingKey> bySettings) {
-    return new Silences(clock, store, bySettings);
+  /** Applies the operator's severities, and mutes what the settings switch off. */
+  public Silences with(SettingsSource source) {
+    return new Silences(clock, store, source);
   }
 
   /**
@@ -125,14 +135,15 @@ public final class Silences {
 
   /**
    * Returns the id of the muting silence for each muted finding's id. A silence mutes the findings
-   * that it matches and their consequences, unless they ended before it was created.
+   * that it names and their expected consequences, unless they ended before it was created.
    *
    * @param findings must include their causes
    */
   public Map<Long, String> silencedBy(List<Finding> findings) {
+    RuleSettings rules = settings.current().rules();
     Map<Long, String> silenced = new HashMap<>();
     findings.stream()
-        .filter(each -> isMuted.test(each.report().findingKey()))
+        .filter(each -> rules.mutes(each.report().findingKey()))
         .forEach(each -> silenced.put(each.id(), SETTINGS));
     List<Silence> active = active();
     if (active.isEmpty()) {
@@ -140,30 +151,37 @@ public final class Silences {
     }
     Map<Long, Finding> byId = new HashMap<>();
     findings.forEach(each -> byId.put(each.id(), each));
+    IncidentDescriber describer = new IncidentDescriber(rules.registered(), rules, Set.of());
     long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
-
     for (Finding each : findings) {
       long end = each.until().orElse(now);
       // Late spans reveal a fault after its end.
       Instant lastActive = Instant.EPOCH.plusNanos(Math.max(end, each.foundAt()));
-      List<Finding> chain = withCauses(each, end, byId);
-      active.stream()
-          .filter(silence -> each.isOpen() || !silence.createdAt().isAfter(lastActive))
-          .filter(silence -> chain.stream().map(Finding::report).anyMatch(silence.matcher()::test))
+      List<Silence> inTime =
+          active.stream()
+              .filter(silence -> each.isOpen() || !silence.createdAt().isAfter(lastActive))
+              .toList();
+      Stream.iterate(each, Objects::nonNull, it -> byId.get(it.cause().orElse(0)))
+          .limit(byId.size())
+          .filter(cause -> cause.until().orElse(end) >= end - AFTERMATH)
+          .filter(cause -> Math.abs(each.report().since() - cause.report().since()) <= PROMPT)
+          .filter(cause -> describer.severityOf(each).compareTo(describer.severityOf(cause)) <= 0)
+          .flatMap(cause -> naming(cause.report().findingKey(), inTime).stream())
           .findFirst()
           .ifPresent(silence -> silenced.put(each.id(), silence.id()));
     }
     return silenced;
   }
 
-  /** A finding, and those of its causes that still account for it at this time. */
-  private static List<Finding> withCauses(Finding finding, long at, Map<Long, Finding> byId) {
-    return Stream.iterate(
-            finding,
-            each -> each != null,
-            each -> each.cause().isPresent() ? byId.get(each.cause().getAsLong()) : null)
-        .limit(byId.size())
-        .filter(each -> each.until().orElse(at) >= at - AFTERMATH)
-        .toList();
+  /** A finding about several nodes, such as a partition, needs a silence for each of them. */
+  private static Optional<Silence> naming(FindingKey key, List<Silence> silences) {
+    Optional<Silence> first = silences.stream().filter(it -> it.matcher().test(key)).findFirst();
+    boolean isOfNodes = key.subjects().stream().allMatch(Subject.OfNode.class::isInstance);
+    Stream<FindingKey> parts =
+        key.subjects().stream().map(each -> FindingKey.of(key.mesh(), key.kind(), each));
+    return first.filter(
+        any ->
+            !isOfNodes
+                || parts.allMatch(part -> silences.stream().anyMatch(it -> it.matcher().test(part))));
   }
 }

@@ -16,9 +16,12 @@ final class MemberSpans {
           SpanNames.MESH_NODE_PAUSE,
           SpanNames.RAFT_WRITE);
 
+  /** The family in which a process reports about itself, whatever it runs. */
+  private static final String OF_ANY_PROCESS = "runtime";
+
   /** The families that libraries in applications emit. */
   private static final Set<String> FAMILIES_OF_LIBRARIES =
-      Set.of("ledger", "contract", "dao", "ml", "mape_k");
+      Set.of("ledger", "contract", "dao", "ml", "mape_k", "spiffe");
 
   /** The spans of those families that only a member records. */
   private static final Set<String> OF_MEMBERS =
@@ -27,10 +30,10 @@ final class MemberSpans {
   private MemberSpans() {}
 
   static boolean showsMembership(String typedSpanName, Node sender) {
-    if (OF_ANY_SERVICE.contains(typedSpanName)) {
+    String family = typedSpanName.substring(0, Math.max(0, typedSpanName.indexOf('.')));
+    if (OF_ANY_SERVICE.contains(typedSpanName) || family.equals(OF_ANY_PROCESS)) {
       return false;
     }
-    String family = typedSpanName.substring(0, Math.max(0, typedSpanName.indexOf('.')));
     // A user's family may be of either sort.
     boolean isBuiltIn = FindingKinds.ofBuild().spans().contains(typedSpanName);
     return sender.isNamed()

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.incident.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
@@ -86,7 +87,7 @@ final class SilencesTest {
   })
   void aMatcherNeedsAllOfItsFields(
       String kind, String subject, String mesh, String found, String about, boolean matches) {
-    assertThat(new FindingMatcher(kind, subject, mesh).test(report(found, about)))
+    assertThat(new FindingMatcher(kind, subject, mesh).test(report(found, about).findingKey()))
         .isEqualTo(matches);
   }
 
@@ -180,5 +181,23 @@ final class SilencesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> silences.add(NODE_2, at(1), ""))
         .withMessageContaining("remove some");
+  }
+
+  @Test
+  void aPartitionIsSilencedOnlyIfAllOfItsNodesAre() {
+    FindingKey key =
+        new FindingKey(
+            new MeshId("eu"),
+            "partition",
+            List.of(new Subject.OfNode("node-2", true), new Subject.OfNode("node-3", true)));
+    FindingReport report = new FindingReport(key, false, "", 0, Confidence.LIKELY, "", List.of());
+    OptionalLong none = OptionalLong.empty();
+    List<Finding> findings = List.of(new Finding(1, report, 0, none, 1, none, List.of(), false));
+
+    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    assertThat(openAt(20).silencedBy(findings)).isEmpty();
+
+    unused = openAt(10).add(new FindingMatcher("", "node-3", ""), at(1_000), "");
+    assertThat(openAt(20).silencedBy(findings)).containsOnlyKeys(1L);
   }
 }

@@ -121,7 +121,7 @@ public final class HangingRequestRule implements Rule {
             Confidence.CERTAIN,
             requests.stream().mapToLong(SampledSpan::start).min().orElseThrow(),
             now,
-            describe(service, requests),
+            describe(service, requests, now),
             requests.stream().limit(MAX_EXAMPLES).map(SampledSpan::ref).toList()),
         now);
     reporter
@@ -154,12 +154,16 @@ public final class HangingRequestRule implements Rule {
         .anyMatch(each -> !each.isHint() && each.subjects().contains(service.subject()));
   }
 
-  private static Statement describe(TracedService service, List<SampledSpan> requests) {
+  /** A request is reported again only when its age has doubled. */
+  private static Statement describe(TracedService service, List<SampledSpan> requests, long now) {
     return Sentence.HANGING_REQUESTS.with(
         requests.size(),
         requests.stream().map(each -> Texts.code(each.ref().name())).distinct().toList(),
         service.name(),
         Duration.ofNanos(
-            requests.stream().mapToLong(each -> each.ref().durationNanos()).max().orElseThrow()));
+            requests.stream()
+                .mapToLong(each -> each.ref().durationNanos() + now - each.arrivedAt())
+                .max()
+                .orElseThrow()));
   }
 }

@@ -1,8 +1,5 @@
-package io.meshspan.diagnosis.incident.silence;
+package io.meshspan.diagnosis.finding;
 
-import io.meshspan.diagnosis.finding.FindingKey;
-import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.Wildcards;
 
 /**
@@ -27,10 +24,6 @@ public record FindingMatcher(String kind, String subject, String mesh) {
       throw new IllegalArgumentException(
           "the subject is longer than " + MAX_SUBJECT + " characters; shorten it with *");
     }
-  }
-
-  boolean test(FindingReport report) {
-    return test(report.findingKey());
   }
 
   public boolean test(FindingKey key) {
