@@ -1,12 +1,13 @@
 package io.meshspan.agent.evidence.plain;
 
+import static io.meshspan.agent.evidence.plain.JdkMethods.isOfJdk;
+
 import io.meshspan.agent.evidence.plain.Bytecode.Increment;
 import io.meshspan.agent.evidence.plain.Bytecode.Instruction;
 import io.meshspan.agent.evidence.plain.Bytecode.Switch;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -60,37 +61,33 @@ final class Interpreter {
   /** Evaluates the implementation that a class has or inherits. */
   private Object invoke(Class<?> start, Member method, Object[] arguments)
       throws ReflectiveOperationException, IOException {
-    List<Class<?>> interfaces = new ArrayList<>();
     Class<?> type = start;
     for (; type != null && !isOfJdk(type); type = type.getSuperclass()) {
       Optional<Bytecode> code = Bytecode.of(type, method.signature);
       if (code.isPresent()) {
         return run(code.get(), method, arguments);
       }
-      interfaces.addAll(List.of(type.getInterfaces()));
     }
     Optional<Method> harmless = type == null ? Optional.empty() : JdkMethods.find(type, method);
     if (harmless.isPresent()) {
       return callJdk(harmless.get(), method, arguments);
     }
-    for (int i = 0; i < interfaces.size(); i++) {
-      Class<?> each = interfaces.get(i);
-      if (!isOfJdk(each) && Bytecode.of(each, method.signature).isPresent()) {
-        return invoke(each, method, arguments);
-      }
-      interfaces.addAll(List.of(each.getInterfaces()));
+    // Only the JVM's rules tell which default method wins, if any.
+    Method inherited = JdkMethods.publicMethod(start, method);
+    if (inherited == null || !inherited.isDefault() || isOfJdk(inherited.getDeclaringClass())) {
+      throw new NotPlainException();
     }
-    throw new NotPlainException();
-  }
-
-  private static boolean isOfJdk(Class<?> type) {
-    return type.getClassLoader() == null;
+    Optional<Bytecode> code = Bytecode.of(inherited.getDeclaringClass(), method.signature);
+    return run(code.orElseThrow(NotPlainException::new), method, arguments);
   }
 
   private static Object callJdk(Method target, Member method, Object[] arguments)
       throws ReflectiveOperationException {
     int first = arguments.length - method.parameters.length;
     Object receiver = first == 0 ? null : arguments[0];
+    if (receiver != null && JdkMethods.reachesApplication(target, receiver)) {
+      throw new NotPlainException();
+    }
     boolean readsField =
         receiver instanceof AtomicIntegerFieldUpdater<?>
             || receiver instanceof AtomicLongFieldUpdater<?>;

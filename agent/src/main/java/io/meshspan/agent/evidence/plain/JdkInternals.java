@@ -48,6 +48,9 @@ public final class JdkInternals {
     lookup.setAccessible(true);
     Object mbean = lookup.invoke(interceptor, name);
     if (mbean instanceof StandardMBean standard) {
+      if (JdkMethods.isOverridden(standard, "getImplementation")) {
+        throw new NotPlainException();
+      }
       return standard.getImplementation();
     }
     for (String each : WRAPPED) {

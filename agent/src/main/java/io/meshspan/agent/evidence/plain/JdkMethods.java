@@ -5,12 +5,14 @@ import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * The JDK's methods that a plain getter may use. They are really called. None of them copies data
- * or calls back into the application, and a few hold a lock of the JDK for an instant.
+ * The JDK's methods that a plain getter may use. They are really called. None of them copies data,
+ * and a few hold a lock of the JDK for an instant.
  */
 final class JdkMethods {
   private static final String ITERABLE =
@@ -40,6 +42,10 @@ final class JdkMethods {
 
   private JdkMethods() {}
 
+  static boolean isOfJdk(Class<?> type) {
+    return type.getClassLoader() == null;
+  }
+
   /** Empty unless this class of the JDK has the method, and it is harmless. */
   static Optional<Method> find(Class<?> type, Member called) {
     return CACHE.computeIfAbsent(type.getName() + called.signature, key -> search(type, called));
@@ -55,13 +61,32 @@ final class JdkMethods {
       // The implementing class may be private, unlike the one that the caller names.
       boolean isPublic = Modifier.isPublic(method.getDeclaringClass().getModifiers());
       return Optional.ofNullable(isPublic ? method : publicMethod(called.owner(), called))
-          .filter(found -> found.getDeclaringClass().getClassLoader() == null);
+          .filter(found -> isOfJdk(found.getDeclaringClass()));
     } catch (ClassNotFoundException e) {
       return Optional.empty();
     }
   }
 
-  private static Method publicMethod(Class<?> type, Member called) {
+  /** Whether the call would run an override, directly as for {@code super.size()}, or in turn. */
+  static boolean reachesApplication(Method method, Object receiver) throws NoSuchMethodException {
+    if (receiver.getClass().getName().startsWith(ConcurrentHashMap.class.getName() + "$")) {
+      // A view asks its map for the size, and only this one tells its map.
+      return !(receiver instanceof ConcurrentHashMap.KeySetView<?, ?> keys)
+          || isOverridden(keys.getMap(), "size");
+    }
+    boolean isAdder = receiver instanceof LongAdder || receiver instanceof DoubleAdder;
+    return isOverridden(receiver, method.getName(), method.getParameterTypes())
+        || (isAdder && isOverridden(receiver, "sum"));
+  }
+
+  static boolean isOverridden(Object receiver, String name, Class<?>... parameters)
+      throws NoSuchMethodException {
+    Class<?> type = receiver.getClass();
+    return !isOfJdk(type) && !isOfJdk(type.getMethod(name, parameters).getDeclaringClass());
+  }
+
+  /** Null if the type has none. */
+  static Method publicMethod(Class<?> type, Member called) {
     for (Method method : type.getMethods()) {
       if (method.getName().equals(called.name)
           && Type.getMethodDescriptor(method).equals(called.descriptor)) {
@@ -76,6 +101,6 @@ final class JdkMethods {
     return argument == null
         || argument instanceof String
         || argument instanceof Enum<?>
-        || (argument instanceof Number && argument.getClass().getClassLoader() == null);
+        || (argument instanceof Number && isOfJdk(argument.getClass()));
   }
 }

@@ -24,15 +24,17 @@ public final class PlainAttributes {
     try {
       Object object = JdkInternals.objectOf(server, name);
       if (object instanceof ObservedObject observed) {
-        return follow(observed.target().get(), attribute);
+        return evaluated(follow(observed.target().get(), attribute));
       }
       Method getter = getterOf(object, attribute, "get", "is");
       if (getter != null) {
         Object value = new Interpreter().call(Member.of(getter), object);
-        return getter.getReturnType() == boolean.class ? Arithmetic.as('Z', (Number) value) : value;
+        return getter.getReturnType() == boolean.class
+            ? Arithmetic.as('Z', (Number) value)
+            : evaluated(value);
       }
       Member general = Member.of(DynamicMBean.class.getMethod("getAttribute", String.class));
-      return new Interpreter().call(general, object, attribute);
+      return evaluated(new Interpreter().call(general, object, attribute));
     } catch (InvocationTargetException e) {
       throw e;
     } catch (NotPlainException
@@ -42,6 +44,13 @@ public final class PlainAttributes {
         | LinkageError e) {
       return NOT_PLAIN;
     }
+  }
+
+  /** Any other number may compute its value with the application's code. */
+  private static Object evaluated(Object value) throws ReflectiveOperationException, IOException {
+    return value instanceof Number && !value.getClass().getPackageName().matches("java.(lang|math)")
+        ? new Interpreter().call(Member.of(Number.class.getMethod("doubleValue")), value)
+        : value;
   }
 
   /** Null if this object lacks a step, as an executor of virtual threads lacks a queue. */

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +22,7 @@ import java.util.function.LongSupplier;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import javax.management.modelmbean.ModelMBeanInfoSupport;
 import javax.management.modelmbean.RequiredModelMBean;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +56,51 @@ public class PlainAttributesTest {
     private Uninitialized() {}
   }
 
+  interface Rounded extends Statistic {
+    @Override
+    default double share(long total) {
+      return -1;
+    }
+  }
+
+  record Estimate(long count) implements Statistic, Rounded {}
+
+  @SuppressWarnings("serial")
+  static final class SpillingQueue extends LinkedBlockingQueue<String> {
+    @Override
+    public synchronized int size() {
+      return super.size() + 5;
+    }
+  }
+
+  @SuppressWarnings("serial")
+  static final class NamedQueue extends LinkedBlockingQueue<String> {
+    int waiting() {
+      return super.size() + 1;
+    }
+  }
+
+  @SuppressWarnings("serial")
+  static final class CountingAdder extends LongAdder {
+    @Override
+    public long sum() {
+      return EFFECTS.incrementAndGet();
+    }
+  }
+
+  @SuppressWarnings("serial")
+  static final class CountingMap extends ConcurrentHashMap<String, Integer> {
+    @Override
+    public int size() {
+      return EFFECTS.incrementAndGet();
+    }
+
+    @Override
+    public Integer get(Object key) {
+      return super.get(key);
+    }
+  }
+
   /** Has getters as servers write them. */
   public static class Shop implements ShopMBean {
     private static final AtomicLong TOTAL = new AtomicLong(7);
@@ -67,6 +116,14 @@ public class PlainAttributesTest {
         new CopyOnWriteArrayList<>(
             List.of(new Connection(true, 1), new Connection(false, 2), new Connection(true, 4)));
     private final long[] buckets = {1, 2, 3};
+    private final Statistic estimate = new Estimate(5);
+    private final SpillingQueue spilling = new SpillingQueue();
+    private final NamedQueue named = new NamedQueue();
+    private final LongAdder countingAdder = new CountingAdder();
+    private final CountingMap countingMap = new CountingMap();
+    private final Set<String> countingKeys = countingMap.keySet();
+    private final Collection<Integer> countingValues = countingMap.values();
+    private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private int size = 3;
     private boolean isDirty;
 
@@ -111,6 +168,42 @@ public class PlainAttributesTest {
         case 3 -> limits.get("orders") / 5;
         default -> -1;
       };
+    }
+
+    public double getSpecificDefault() {
+      return estimate.share(20);
+    }
+
+    public int getInherited() {
+      return named.waiting() + named.size() + keys.size();
+    }
+
+    public LongAdder getAdder() {
+      return adder;
+    }
+
+    public int getSuper() {
+      return spilling.size();
+    }
+
+    public Integer getSuperWithArgument() {
+      return countingMap.get("orders");
+    }
+
+    public int getAdderCallback() {
+      return countingAdder.intValue();
+    }
+
+    public int getKeysCallback() {
+      return countingKeys.size();
+    }
+
+    public int getValuesCallback() {
+      return countingValues.size();
+    }
+
+    public Number getComputedNumber() {
+      return countingAdder;
     }
 
     public int getCopy() {
@@ -181,7 +274,9 @@ public class PlainAttributesTest {
         "getLocked",
         "getDelegated",
         "getSum",
-        "getLookup"
+        "getLookup",
+        "getSpecificDefault",
+        "getInherited"
       })
   void aPlainGetterGivesWhatACallWould(String getter) throws Exception {
     assertThat(read(getter.replaceFirst("get|is", "")))
@@ -201,7 +296,13 @@ public class PlainAttributesTest {
         "Waiting",
         "Endless",
         "Recursive",
-        "Missing"
+        "Missing",
+        "Super",
+        "SuperWithArgument",
+        "AdderCallback",
+        "KeysCallback",
+        "ValuesCallback",
+        "ComputedNumber"
       })
   void aGetterThatDoesMoreIsGivenUpWithoutEffect(String attribute) throws Exception {
     assertThat(read(attribute)).isSameAs(PlainAttributes.NOT_PLAIN);
@@ -218,6 +319,27 @@ public class PlainAttributesTest {
 
     assertThat(read("Cached")).isSameAs(PlainAttributes.NOT_PLAIN);
     assertThat(EFFECTS).hasValue(0);
+  }
+
+  @Test
+  void aReturnedCounterIsRead() throws Exception {
+    assertThat(read("Adder")).isEqualTo(2.0);
+  }
+
+  @Test
+  void aWrapperThatComputesItsObjectIsNotAsked() throws Exception {
+    var wrapper =
+        new StandardMBean(shop, ShopMBean.class) {
+          @Override
+          public Object getImplementation() {
+            return shop.size++ > 0 ? shop : null;
+          }
+        };
+    name = server.registerMBean(wrapper, new ObjectName("shop:type=Wrapper")).getObjectName();
+    shop.size = 3;
+
+    assertThat(read("Field")).isSameAs(PlainAttributes.NOT_PLAIN);
+    assertThat(shop.size).isEqualTo(3);
   }
 
   @Test
