@@ -271,7 +271,7 @@ groups:
           members:
             - id: cpu
               value: cpu
-              brief: It runs on a CPU, or is ready to.
+              brief: It runs on a CPU.
               stability: development
             - id: lock
               value: lock
@@ -304,6 +304,10 @@ groups:
             - id: no_thread
               value: no_thread
               brief: The span is current on no thread, so its work is queued or asynchronous.
+              stability: development
+            - id: no_cpu
+              value: no_cpu
+              brief: It is runnable but gets no CPU, as under CPU throttling or on an overloaded host.
               stability: development
         brief: What the thread of a slow span does.
         java: type

@@ -130,6 +130,25 @@ final class TimeInsideRequestsTest {
     assertThat(alert().rootCause()).startsWith("shop is slow").doesNotContain("Items");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0.015, mostly waiting for a CPU, CPU starvation: shop",
+    "0.8, on the CPU or waiting for it, CPU hot spot: Items.sort on shop"
+  })
+  void aWaitForACpuIsAHotSpotOnlyIfTheRequestComputesMuch(double cpu, String words, String title) {
+    traffic(
+        "GET /items",
+        at ->
+            request("GET /items", at, 2)
+                .activity("cpu", at + 0.1, cpu, "", "shop.Items.sort")
+                .activity("no_cpu", at + 0.1, 1.8 - cpu, "", "shop.Items.sort")
+                .add());
+
+    IncidentFields alert = alert();
+    assertThat(alert.rootCause()).contains("100 % of its self time " + words + " in `Items.sort`");
+    assertThat(alert.title()).isEqualTo(title);
+  }
+
   @Test
   void aThreadThatWaitsForASlowCallIsNotBlamed() {
     traffic(

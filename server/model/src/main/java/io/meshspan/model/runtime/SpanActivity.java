@@ -53,7 +53,8 @@ public record SpanActivity(
     SLEEP("sleeping"),
     WAIT("waiting"),
     NATIVE("in native code"),
-    NO_THREAD("without a thread");
+    NO_THREAD("without a thread"),
+    NO_CPU("waiting for a CPU");
 
     private final String words;
 

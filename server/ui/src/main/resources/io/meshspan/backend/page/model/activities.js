@@ -38,7 +38,9 @@ export const captionsOf = part => [
   partText({...part, heldBy: part.heldBy?.split(' (')[0]}),
   partText({...part, heldBy: ''}),
   part.label,
-  ...({cpu: ['CPU'], transit: ['network or queue', 'transit'], no_thread: ['no thread']}[part.type] ?? [part.type]),
+  ...({cpu: ['CPU'], no_cpu: ['no CPU'], transit: ['network or queue', 'transit'], no_thread: ['no thread']}[
+    part.type
+  ] ?? [part.type]),
 ];
 
 /** These events are shown as parts. @param {{name: string}} event */

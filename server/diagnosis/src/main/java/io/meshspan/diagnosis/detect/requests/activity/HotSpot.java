@@ -92,6 +92,11 @@ public record HotSpot(Sample typical, double share, String function, String call
 
   /** An incident's title and next step. */
   public Note.Advice advice(String subject) {
+    if (typical.words().equals(Sample.STARVED)) {
+      return new Note.Advice(
+          "CPU starvation: " + subject,
+          "Check the CPU limit of " + subject + ", the load on its host, and its request rate.");
+    }
     Note.Advice general = generalAdvice();
     return new Note.Advice(
         general.title() + ": " + (function.isEmpty() ? "" : function + " on ") + subject,
@@ -103,7 +108,7 @@ public record HotSpot(Sample typical, double share, String function, String call
       return new Note.Advice("Slow DNS", "Check the resolver, and the name that {} looks up.");
     }
     return switch (typical.type()) {
-      case CPU ->
+      case CPU, NO_CPU ->
           new Note.Advice(
               "CPU hot spot",
               "Open the flame graph, and check what has changed about the input of {}.");

@@ -22,12 +22,33 @@ public record Sample(
     long until,
     long nanos) {
   static final String DNS = "in a DNS lookup";
+  static final String STARVED = "mostly waiting for a CPU";
   private static final String TASK = "waiting for a queued or untraced task of a thread pool";
 
   private static final Pattern FRAME = Pattern.compile("(?m)^\\s*at ([^(\\s]+)\\(");
   private static final Pattern JDK = Pattern.compile("(javax?|jdk|sun|com\\.sun)\\.");
 
-  static Sample of(SpanActivity activity) {
+  /** A span that computes this long is slow on any machine, and makes others wait for a CPU. */
+  private static final long HOT_NANOS = 100_000_000;
+
+  /** Of one span. Its time on a CPU and its wait for one are spent in the same places. */
+  static List<Sample> of(List<SpanActivity> all) {
+    String onCpu =
+        timeIn(all, SpanActivity.Type.NO_CPU) == 0
+            ? SpanActivity.Type.CPU.words()
+            : timeIn(all, SpanActivity.Type.CPU) < HOT_NANOS
+                ? STARVED
+                : "on the CPU or waiting for it";
+    return all.stream().map(each -> of(each, onCpu)).toList();
+  }
+
+  private static long timeIn(List<SpanActivity> all, SpanActivity.Type type) {
+    return all.stream().filter(each -> each.type() == type).mapToLong(SpanActivity::nanos).sum();
+  }
+
+  private static Sample of(SpanActivity activity, String onCpu) {
+    SpanActivity.Type type =
+        activity.type() == SpanActivity.Type.NO_CPU ? SpanActivity.Type.CPU : activity.type();
     List<String> above =
         FRAME
             .matcher(activity.stack())
@@ -41,8 +62,8 @@ public record Sample(
             .findFirst()
             .orElse(above.isEmpty() ? "" : above.get(above.size() - 1));
     return new Sample(
-        activity.type(),
-        wordsOf(activity.type(), String.join(" ", above), callee),
+        type,
+        wordsOf(type, String.join(" ", above), callee, onCpu),
         CodeNames.ofFunction(activity.function()),
         CodeNames.ofFunction(callee),
         activity.heldBy(),
@@ -51,11 +72,13 @@ public record Sample(
         activity.nanos());
   }
 
-  private static String wordsOf(SpanActivity.Type type, String frames, String callee) {
+  private static String wordsOf(
+      SpanActivity.Type type, String frames, String callee, String onCpu) {
     if (frames.contains("InetAddress.get")) {
       return DNS;
-    } else if (type == SpanActivity.Type.CPU && frames.contains("java.util.regex.")) {
-      return "on the CPU, matching a regular expression";
+    } else if (type == SpanActivity.Type.CPU) {
+      boolean isRegex = frames.contains("java.util.regex.") && !onCpu.equals(STARVED);
+      return isRegex ? onCpu + ", matching a regular expression" : onCpu;
     } else if (type == SpanActivity.Type.SOCKET && frames.contains("Socket.connect")) {
       return "opening a connection";
     } else if (type == SpanActivity.Type.NO_THREAD) {

@@ -33,7 +33,7 @@ public record SampledSpan(
         start,
         end,
         span.kind() == SpanKind.CLIENT || span.kind() == SpanKind.PRODUCER,
-        activities.stream().map(Sample::of).toList(),
+        Sample.of(activities),
         now);
   }
 }
