@@ -14,6 +14,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanLimits;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,9 +156,13 @@ final class FilePipeline {
     }
   }
 
-  OpenTelemetry unsampled() {
+  OpenTelemetry unsampled(SpanLimits limits) {
     SdkTracerProvider tracers =
-        SdkTracerProvider.builder().setResource(resource).addSpanProcessor(afterSampling()).build();
+        SdkTracerProvider.builder()
+            .setResource(resource)
+            .setSpanLimits(limits)
+            .addSpanProcessor(afterSampling())
+            .build();
     return OpenTelemetrySdk.builder().setTracerProvider(tracers).build();
   }
 

@@ -20,6 +20,7 @@ import io.meshspan.sdk.slow.ThreadContexts;
 import io.meshspan.sdk.tail.TailSampling;
 import io.meshspan.sdk.tls.RenewedTls;
 import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.metrics.MeterProvider;
 import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -30,6 +31,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanLimits;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.time.Duration;
@@ -116,6 +118,7 @@ final class Pipeline {
    * @throws ConfigurationException if a setting of redaction is invalid
    */
   Optional<FilePipeline> addToFile(OpenTelemetrySdk sdk, Map<String, String> defaults) {
+    slowSpans.setSpanLimits(sdk.getSdkTracerProvider()::getSpanLimits);
     if (isApplied) {
       return Optional.empty();
     }
@@ -230,12 +233,17 @@ final class Pipeline {
 
   /** Creates an OpenTelemetry whose spans are redacted and exported, but pass no sampler. */
   OpenTelemetry unsampled() {
+    return unsampled(SpanLimits.getDefault());
+  }
+
+  private OpenTelemetry unsampled(SpanLimits limits) {
     if (afterSampling == null) {
-      return file.map(FilePipeline::unsampled).orElseGet(OpenTelemetry::noop);
+      return file.map(each -> each.unsampled(limits)).orElseGet(OpenTelemetry::noop);
     }
     SdkTracerProvider tracers =
         SdkTracerProvider.builder()
             .setResource(exported.get())
+            .setSpanLimits(limits)
             .addSpanProcessor(redaction.get().before(afterSampling))
             .build();
     return OpenTelemetrySdk.builder().setTracerProvider(tracers).build();
@@ -246,6 +254,10 @@ final class Pipeline {
     if (process != null) {
       process.omitStop();
     }
+  }
+
+  void measureWith(MeterProvider meters) {
+    PipelineMetrics.add(meters, delivery, openSpans, slowSpans);
   }
 
   OpenSpans openSpans() {

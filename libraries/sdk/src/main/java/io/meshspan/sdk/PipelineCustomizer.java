@@ -152,7 +152,7 @@ public final class PipelineCustomizer implements AutoConfigurationCustomizerProv
 
   /** Registers the pipeline's metrics with a meter provider. */
   public void measureWith(MeterProvider meters) {
-    PipelineMetrics.add(meters, pipeline.delivery(), pipeline.openSpans());
+    pipeline.measureWith(meters);
   }
 
   /** The exporters' endpoints or names, for a log line; "" if none is known. */

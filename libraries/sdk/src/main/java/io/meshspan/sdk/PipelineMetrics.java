@@ -5,6 +5,7 @@ import io.meshspan.sdk.export.SpanPlace;
 import io.meshspan.sdk.inflight.OpenSpans;
 import io.meshspan.sdk.settings.Catalogue;
 import io.meshspan.sdk.settings.Environment;
+import io.meshspan.sdk.slow.SlowSpans;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.LongCounterBuilder;
@@ -54,8 +55,17 @@ final class PipelineMetrics {
     spoolBytes = gauge(meter, "meshspan.exporter.spool.size", "By", "Size of the spool on disk.");
   }
 
-  static void add(MeterProvider meters, Delivery delivery, OpenSpans openSpans) {
+  static void add(MeterProvider meters, Delivery delivery, OpenSpans openSpans, SlowSpans slow) {
     Meter meter = meters.get("io.meshspan.sdk");
+    var unusedCounter =
+        meter
+            .counterBuilder("meshspan.slow_span.sampler.limited")
+            .setUnit("{round}")
+            .setDescription("Rounds of the slow-span sampler in which a limit was reached.")
+            .buildWithCallback(
+                rounds ->
+                    slow.forEachLimit(
+                        (limit, count) -> rounds.record(count, Attributes.of(REASON, limit))));
     PipelineMetrics all = new PipelineMetrics(meter, delivery, openSpans);
     var unused =
         meter.batchCallback(

@@ -125,8 +125,7 @@ final class SdkLauncher {
     Shutdown shutdown = Shutdown.of(sdk, limit);
     shutdown.afterwards(pipeline::release);
     OpenTelemetry openTelemetry = engine.over(sdk);
-    PipelineMetrics.add(
-        openTelemetry.getMeterProvider(), pipeline.delivery(), pipeline.openSpans());
+    pipeline.measureWith(openTelemetry.getMeterProvider());
     if (closesAtExit) {
       shutdown.atExit();
     }

@@ -8,6 +8,7 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceId;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.context.ContextStorage;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.opentelemetry.sdk.trace.samplers.SamplingDecision;
 import io.opentelemetry.sdk.trace.samplers.SamplingResult;
@@ -19,7 +20,10 @@ final class HeadSampling {
   /** Marks the trace ID of a root span as random, which probability samplers may rely on. */
   private static final Span RANDOM_TRACE = randomTrace(TraceState.getDefault());
 
-  private static final Context ROOT = Context.root().with(RANDOM_TRACE);
+  /** {@code Context.root()} would make OpenTelemetry ignore wrappers from the SDK's start on. */
+  private static final Context EMPTY = ContextStorage.defaultStorage().root();
+
+  private static final Context ROOT = EMPTY.with(RANDOM_TRACE);
 
   /** The sampler's decision, with the trace state for the new span. */
   record Decision(SamplingDecision decision, Attributes attributes, TraceState state) {}
@@ -70,9 +74,7 @@ final class HeadSampling {
     TraceState state = Span.fromContext(parent).getSpanContext().getTraceState();
     if (isRoot) { // the trace state may contain the random value to use
       samplerContext =
-          parent == Context.root()
-              ? ROOT
-              : parent.with(state.isEmpty() ? RANDOM_TRACE : randomTrace(state));
+          parent == EMPTY ? ROOT : parent.with(state.isEmpty() ? RANDOM_TRACE : randomTrace(state));
     }
     try {
       SamplingResult result =

@@ -4,6 +4,8 @@ import io.meshspan.api.core.WatchedContexts;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.ContextStorage;
 import io.opentelemetry.context.Scope;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The process's context storage, observed by a {@link ScopeLeakDetector}. Without effect if the
@@ -12,8 +14,12 @@ import io.opentelemetry.context.Scope;
  * keep an undeployed application alive.
  */
 final class ObservedContextStorage implements WatchedContexts {
+  private static final AtomicBoolean IS_ADDED = new AtomicBoolean();
+
+  // Static, since asking for the storage would make OpenTelemetry ignore later wrappers.
+  private static final AtomicReference<ScopeLeakDetector> DETECTOR = new AtomicReference<>();
+
   private final ContextStorage storage;
-  private volatile ScopeLeakDetector detector; // null if not observed
 
   private ObservedContextStorage(ContextStorage storage) {
     this.storage = storage;
@@ -23,22 +29,22 @@ final class ObservedContextStorage implements WatchedContexts {
     if (ContextStorage.class.getClassLoader() != ObservedContextStorage.class.getClassLoader()) {
       return;
     }
-    ContextStorage.addWrapper(ObservedContextStorage::new);
-    if (ContextStorage.get() instanceof ObservedContextStorage ours) {
-      ours.detector = detector;
+    DETECTOR.set(detector);
+    if (!IS_ADDED.getAndSet(true)) {
+      // The strict storage finds leaks itself, and must stay outermost for that.
+      ContextStorage.addWrapper(
+          other -> other instanceof AutoCloseable ? other : new ObservedContextStorage(other));
     }
   }
 
   static void stopObserving(ScopeLeakDetector detector) {
-    if (ContextStorage.get() instanceof ObservedContextStorage ours && ours.detector == detector) {
-      ours.detector = null;
-    }
+    DETECTOR.compareAndSet(detector, null);
   }
 
   @Override
   public Scope attach(Context toAttach) {
     Scope scope = storage.attach(toAttach);
-    ScopeLeakDetector current = detector;
+    ScopeLeakDetector current = DETECTOR.get();
     return current == null || !current.hasBudget() ? scope : current.watch(scope, toAttach);
   }
 

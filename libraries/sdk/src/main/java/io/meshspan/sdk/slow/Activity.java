@@ -21,6 +21,10 @@ record Activity(
     return stack == null ? state.type() : stack.type();
   }
 
+  boolean isCpu() {
+    return type() == ActivityType.CPU;
+  }
+
   String function() {
     return stack == null ? "" : stack.function();
   }
@@ -28,6 +32,12 @@ record Activity(
   /** The same place at another time. */
   Activity during(long start, long end) {
     return new Activity(state, stack, owner, start, end, end - start);
+  }
+
+  /** A share of its time, spent in that way. */
+  Activity part(ActivityType type, double share) {
+    ShortStack place = new ShortStack(type, function(), stack == null ? "" : stack.text());
+    return new Activity(state, place, owner, from, until, (long) (share * (double) nanos));
   }
 
   /** Adds the other's time to this place. The owner's name and stack stay together. */

@@ -1,5 +1,6 @@
 package io.meshspan.sdk.slow;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -12,6 +13,8 @@ import java.util.Set;
 /** Reads platform threads through the JVM's bean, which knows locks' owners and resource usage. */
 final class ManagedThreadReader extends ThreadReader {
   private final ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+  private final OperatingSystemMXBean system =
+      (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
   private ManagedThreadReader() {}
 
@@ -24,13 +27,9 @@ final class ManagedThreadReader extends ThreadReader {
 
   @Override
   ThreadState state(Thread thread) {
+    // The bean would search all platform threads for a virtual one in vain.
     ThreadInfo info = isVirtual(thread) ? null : bean.getThreadInfo(thread.getId(), 0);
     return info == null ? super.state(thread) : stateOf(info);
-  }
-
-  /** The bean would search all platform threads for it in vain. */
-  private static boolean isVirtual(Thread thread) {
-    return thread.getClass().getName().equals("java.lang.VirtualThread");
   }
 
   private static ThreadState stateOf(ThreadInfo info) {
@@ -56,6 +55,11 @@ final class ManagedThreadReader extends ThreadReader {
     return bean.isThreadCpuTimeSupported() && !isVirtual(thread)
         ? bean.getThreadCpuTime(thread.getId())
         : -1;
+  }
+
+  @Override
+  long processCpuTime() {
+    return system.getProcessCpuTime();
   }
 
   @Override

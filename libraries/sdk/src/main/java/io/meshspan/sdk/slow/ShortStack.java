@@ -81,7 +81,9 @@ record ShortStack(ActivityType type, String function, String text) {
       ActivityType state, List<StackTraceElement> frames, int caller) {
     StackTraceElement top = frames.get(0);
     // The state of a virtual thread does not tell whether it is in native code.
-    if (state == ActivityType.LOCK || (state == ActivityType.CPU && !top.isNativeMethod())) {
+    if (state == ActivityType.LOCK
+        || state == ActivityType.NO_CPU
+        || (state == ActivityType.CPU && !top.isNativeMethod())) {
       return state;
     }
     for (StackTraceElement frame : frames.subList(0, caller)) {

@@ -5,18 +5,23 @@ import io.meshspan.sdk.settings.Settings;
 import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.context.ContextStorage;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
+import io.opentelemetry.sdk.trace.SpanLimits;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
@@ -38,9 +43,14 @@ public final class SlowSpans {
 
   private static final int ROUNDS_PER_CLEANUP = 50;
 
+  /** With this time between rounds, most slow spans end unseen. */
+  private static final long STARVED_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+
   private final Map<String, SpanProfile> profiles = new ConcurrentHashMap<>();
+  private final Map<Limit, Long> limitedRounds = new ConcurrentHashMap<>();
   private final OpenSpans openSpans;
-  private final Supplier<OpenTelemetry> unsampled;
+  private final Function<SpanLimits, OpenTelemetry> unsampled;
+  private volatile Supplier<SpanLimits> spanLimits = SpanLimits::getDefault;
   private volatile long threshold;
   private volatile Thread thread; // null until it is started
   private volatile boolean isClosed;
@@ -56,7 +66,7 @@ public final class SlowSpans {
    *
    * @param unsampled records the reports of unfinished requests
    */
-  public SlowSpans(OpenSpans openSpans, Supplier<OpenTelemetry> unsampled) {
+  public SlowSpans(OpenSpans openSpans, Function<SpanLimits, OpenTelemetry> unsampled) {
     this.openSpans = openSpans;
     this.unsampled = unsampled;
   }
@@ -84,7 +94,21 @@ public final class SlowSpans {
       return span;
     }
     SpanProfile profile = profiles.get(span.getSpanContext().getSpanId());
-    return profile == null || profile.isEmpty() ? span : new ProfiledSpan(span, profile);
+    return profile == null || profile.isEmpty()
+        ? span
+        : new ProfiledSpan(span, profile, spanLimits.get());
+  }
+
+  /** Keeps the samples within these limits of a span. */
+  public void setSpanLimits(Supplier<SpanLimits> limits) {
+    spanLimits = limits;
+  }
+
+  /** Passes the name of each limit, and the number of rounds in which it was reached. */
+  public void forEachLimit(ObjLongConsumer<String> action) {
+    for (Limit each : Limit.values()) {
+      action.accept(each.name().toLowerCase(Locale.ROOT), limitedRounds.getOrDefault(each, 0L));
+    }
   }
 
   /** Stops sampling. Idempotent. */
@@ -101,10 +125,16 @@ public final class SlowSpans {
       long start = System.nanoTime();
       cpu.refill(start);
       try {
-        if (round % ROUNDS_PER_CLEANUP == 0 || ThreadContexts.isCrowded()) {
-          ThreadContexts.removeEndedThreads();
+        ThreadContexts contexts = ThreadContexts.installed();
+        if (contexts != null && (round % ROUNDS_PER_CLEANUP == 0 || contexts.isCrowded())) {
+          contexts.removeEndedThreads();
         }
         sample(interval, start - parkedAt - interval);
+        count(
+            Limit.THREADS,
+            contexts != null && contexts.completeFor() < System.nanoTime() - parkedAt);
+        count(Limit.SPANS, sampler != null && !sampler.watchesAllTraces());
+        count(Limit.CPU, interval >= STARVED_INTERVAL);
         charge(start);
       } catch (RuntimeException | Error e) {
         // Such as an OutOfMemoryError. The next round may succeed.
@@ -120,26 +150,48 @@ public final class SlowSpans {
       if (isClosed || open.stream().allMatch(span -> span.getLatencyNanos() < threshold)) {
         return;
       }
-      if (!ThreadContexts.isInstalled()) {
-        isClosed = true;
-        LOGGER.info(
-            "Slow spans are not sampled: OpenTelemetry's context was used before the SDK started, or"
-                + " its API is in a shared class loader. Start the SDK first, with its own copy of the API.");
+      var unused = ContextStorage.get(); // a span has started, so wrappers are already ignored
+      ThreadContexts contexts = ThreadContexts.installed();
+      if (contexts == null) {
+        giveUp(
+            "OpenTelemetry's context is strict or was used before the SDK started, or its API is in a"
+                + " shared class loader. Start the SDK first, with its own copy of the API.");
         return;
       }
+      contexts.checkProviders();
       threads = ThreadReader.open();
       sampler =
           new SpanSampler(
               profiles,
               threshold,
+              contexts,
               threads,
               new StackSampler(threads, ApplicationCode.ofThisProcess(), System::nanoTime, cpu),
-              new UnfinishedRequests(unsampled));
+              new UnfinishedRequests(() -> unsampled.apply(spanLimits.get())));
     }
-    if (delay >= PAUSE) {
+    if (!ThreadContexts.installed().isThreadLocal()) {
+      giveUp(
+          "a framework such as Vert.x or Quarkus has replaced OpenTelemetry's context storage, so"
+              + " a span's thread is unknown. MESHSPAN_SLOW_SPAN_THRESHOLD=0 omits this message.");
+    } else if (delay >= PAUSE) {
       sampler.skip(open);
     } else {
-      sampler.sample(open, interval);
+      sampler.sample(open, interval + Math.max(0, delay));
+    }
+  }
+
+  private void giveUp(String reason) {
+    isClosed = true;
+    profiles.clear();
+    LOGGER.info("Slow spans are not sampled: " + reason);
+  }
+
+  private void count(Limit limit, boolean isReached) {
+    if (isReached && limitedRounds.merge(limit, 1L, Long::sum) == 1) {
+      LOGGER.info(
+          "Some slow spans are not sampled while "
+              + limit.reason
+              + ". This is logged once, and counted by meshspan.slow_span.sampler.limited.");
     }
   }
 

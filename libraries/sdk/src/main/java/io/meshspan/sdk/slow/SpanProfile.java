@@ -41,6 +41,7 @@ final class SpanProfile {
 
   private final List<Activity> latestStacks = new ArrayList<>(); // one for each state
   private volatile Totals totals = new Totals(List.of(), null, Usage.UNKNOWN, Usage.UNKNOWN);
+  private volatile RunnableTime runnable = RunnableTime.NONE;
   private ThreadContexts.Slot thread;
   private long sampledUntil;
 
@@ -109,8 +110,15 @@ final class SpanProfile {
     return null;
   }
 
-  /** Adds a sample. Both stacks may be null. */
-  void add(long age, ThreadState state, ShortStack stack, ShortStack owner) {
+  /**
+   * Adds a sample. Both stacks may be null.
+   *
+   * @param cpuShare the most of a core that a runnable thread has lately got, from 0 to 1
+   */
+  void add(long age, ThreadState state, ShortStack stack, ShortStack owner, double cpuShare) {
+    if (age - sampledUntil > 2 * MAX_INTERVAL) { // a limit has stopped the sampler
+      skipTo(age - MAX_INTERVAL);
+    }
     Totals old = totals;
     List<Activity> all = new ArrayList<>(old.activities);
     Activity sample = new Activity(state, stack, owner, sampledUntil, age, age - sampledUntil);
@@ -132,6 +140,10 @@ final class SpanProfile {
                       && STACK_RENEWAL * STACK_RENEWAL * (double) each.until()
                           >= (double) sampledUntil);
       sample = unnamed < 0 ? sample : sample.plus(all.remove(unnamed));
+    }
+    if (sample.isCpu()) {
+      boolean wasRunnable = old.ongoing != null && old.ongoing.isCpu();
+      runnable = runnable.plus(age - sampledUntil, wasRunnable, cpuShare);
     }
     merge(all, sample);
     sampledUntil = age;
@@ -180,20 +192,20 @@ final class SpanProfile {
 
   /**
    * Writes the samples of a span that started at that time since the epoch, and lasted that long.
+   * Of too many activities, it writes the longest.
    */
-  void addTo(AttributesBuilder attributes, List<EventData> events, long start, long duration) {
+  void addTo(
+      AttributesBuilder attributes,
+      List<EventData> events,
+      int maxEvents,
+      long start,
+      long duration) {
     Totals now = totals;
     List<Activity> all = new ArrayList<>(now.activities);
     if (now.ongoing != null && now.ongoing.until() < duration) {
       // The last sample also stands for the rest, unless that is longer than what was seen.
       long last = now.ongoing.until();
       merge(all, now.ongoing.during(last, Math.min(duration, last + Math.min(last, MAX_INTERVAL))));
-    }
-    all.sort(Comparator.comparingLong(Activity::from));
-    for (Activity each : all) {
-      if (each.from() < duration) {
-        events.add(each.toEvent(start, duration));
-      }
     }
     long running =
         all.stream()
@@ -202,6 +214,12 @@ final class SpanProfile {
             .sum();
     long cpuTime = now.cpuTime.estimate(running);
     long allocated = now.allocated.estimate(running);
+    runnable.divide(all, cpuTime).stream()
+        .filter(each -> each.from() < duration && Activity.seconds(each.nanos()) > 0)
+        .sorted(Comparator.comparingLong(Activity::nanos).reversed())
+        .limit(Math.max(0, Math.min(MAX_EVENTS, maxEvents)))
+        .sorted(Comparator.comparingLong(Activity::from))
+        .forEach(each -> events.add(each.toEvent(start, duration)));
     if (cpuTime >= 0) {
       attributes.put("runtime.span.cpu_time", Activity.seconds(cpuTime));
     }

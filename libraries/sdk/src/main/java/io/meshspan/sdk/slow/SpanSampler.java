@@ -1,5 +1,6 @@
 package io.meshspan.sdk.slow;
 
+import io.meshspan.api.runtime.ActivityType;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,7 +12,7 @@ import java.util.Map;
 /** Finds the slow spans and their threads, and samples them. One thread runs all rounds. */
 final class SpanSampler {
   /** Of more slow spans, only some traces are watched. Rounds would otherwise become too rare. */
-  private static final int MAX_SPANS = 400;
+  static final int MAX_SPANS = 400;
 
   /** Bounds a round. The spans that have waited longest come first. */
   private static final int MAX_SAMPLES = 64;
@@ -23,25 +24,33 @@ final class SpanSampler {
   private static final int GRACE_ROUNDS = 4;
 
   private final Map<String, SpanProfile> profiles;
+  private final ThreadContexts contexts;
   private final ThreadReader threads;
   private final StackSampler stacks;
   private final UnfinishedRequests unfinished;
   private final long threshold;
   private long round;
+  private long processCpuTime = -1; // at the previous round
   private int stride = 1; // a power of two; one trace in this many is watched
 
   /** Keeps the profiles in that map, by span ID. The threshold is in nanoseconds. */
   SpanSampler(
       Map<String, SpanProfile> profiles,
       long threshold,
+      ThreadContexts contexts,
       ThreadReader threads,
       StackSampler stacks,
       UnfinishedRequests unfinished) {
     this.profiles = profiles;
     this.threshold = threshold;
+    this.contexts = contexts;
     this.threads = threads;
     this.stacks = stacks;
     this.unfinished = unfinished;
+  }
+
+  boolean watchesAllTraces() {
+    return stride == 1;
   }
 
   /** Leaves out the time since the previous round, in which the JVM was paused. */
@@ -52,10 +61,15 @@ final class SpanSampler {
   /** Runs a round, that many nanoseconds after the previous one. */
   void sample(List<ReadableSpan> open, long interval) {
     round++;
+    long before = processCpuTime;
+    processCpuTime = threads.processCpuTime();
+    double cores =
+        before < 0 ? MAX_SAMPLES : (double) (processCpuTime - before) / (double) interval;
+    long maxAge = contexts.completeFor() - interval; // the spans' clocks are not quite ours
     Map<String, SlowSpan> slow = findSlow(open, interval);
     if (!slow.isEmpty()) {
       findThreads(slow);
-      sampleThreads(due(slow.values()));
+      sampleThreads(due(slow.values(), maxAge), cores);
       unfinished.report(slow);
     }
     if (slow.size() > MAX_SPANS && stride < MAX_SPANS) {
@@ -94,8 +108,8 @@ final class SpanSampler {
     return slow;
   }
 
-  private static void findThreads(Map<String, SlowSpan> slow) {
-    for (ThreadContexts.Slot slot : ThreadContexts.slots()) {
+  private void findThreads(Map<String, SlowSpan> slow) {
+    for (ThreadContexts.Slot slot : contexts.slots()) {
       String id = slot.spanId();
       SlowSpan span = id == null ? null : slow.get(id);
       if (span != null && span.slots.size() < MAX_THREADS) {
@@ -104,8 +118,11 @@ final class SpanSampler {
     }
   }
 
-  /** Accounts for the spans without a thread, and returns those whose thread is to be sampled. */
-  private List<SlowSpan> due(Collection<SlowSpan> slow) {
+  /**
+   * Accounts for the spans without a thread, and returns those whose thread is to be sampled. A
+   * span above the maximum age may have a thread that got no slot.
+   */
+  private List<SlowSpan> due(Collection<SlowSpan> slow, long maxAge) {
     List<SlowSpan> due = new ArrayList<>();
     for (SlowSpan each : slow) {
       boolean isNew = each.profile.round == 0;
@@ -118,10 +135,10 @@ final class SpanSampler {
         if (isDue) {
           due.add(each);
         }
-      } else if (each.hasOpenChild || each.isCall() || !ThreadContexts.isComplete()) {
+      } else if (each.hasOpenChild || each.isCall() || each.age > maxAge) {
         each.profile.skipTo(each.age);
       } else if (isDue && !isNew) { // a span with an earlier start time is old from the beginning
-        each.profile.add(each.age, ThreadState.NO_THREAD, null, null);
+        each.profile.add(each.age, ThreadState.NO_THREAD, null, null, 0);
       }
     }
     if (due.size() <= MAX_SAMPLES) {
@@ -131,16 +148,19 @@ final class SpanSampler {
     return due.subList(0, MAX_SAMPLES);
   }
 
-  private void sampleThreads(List<SlowSpan> due) {
+  /** The process has used at most that many cores since the previous round. */
+  private void sampleThreads(List<SlowSpan> due, double cores) {
     due.forEach(this::readState);
     due.removeIf(each -> each.state == null);
     stacks.addStacks(due);
+    long runnable = due.stream().filter(each -> each.state.type() == ActivityType.CPU).count();
+    double cpuShare = Math.min(1, cores / (double) Math.max(1, runnable));
     for (SlowSpan each : due) {
       long cpuTime = threads.cpuTime(each.thread);
       long allocated = threads.allocated(each.thread);
       if (each.slot.hasStayedIn(each.id)) {
         each.profile.addUsage(each.age, each.state, cpuTime, allocated);
-        each.profile.add(each.age, each.state, each.stack, each.ownerStack);
+        each.profile.add(each.age, each.state, each.stack, each.ownerStack, cpuShare);
       } else { // the sample may show another span's work
         each.profile.skipTo(each.age);
       }
@@ -150,8 +170,8 @@ final class SpanSampler {
   /** Chooses the thread that does the span's work. */
   private void readState(SlowSpan span) {
     for (ThreadContexts.Slot slot : span.slots) {
-      Thread thread = slot.get();
-      if (thread == null || !thread.isAlive()) {
+      Thread thread = slot.liveThread();
+      if (thread == null) {
         continue;
       }
       if (!slot.hasStayedIn(span.id)) {

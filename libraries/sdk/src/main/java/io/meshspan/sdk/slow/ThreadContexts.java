@@ -3,15 +3,16 @@ package io.meshspan.sdk.slow;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.ContextStorage;
+import io.opentelemetry.context.ContextStorageProvider;
 import io.opentelemetry.context.Scope;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
-import java.util.Iterator;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /**
  * A context storage whose current contexts the sampler can read. It takes the place of
@@ -21,24 +22,31 @@ import java.util.concurrent.atomic.AtomicInteger;
 @SuppressWarnings("ReferenceEquality") // contexts are compared by identity
 public final class ThreadContexts implements ContextStorage {
   /** Further threads are not sampled. Only virtual threads get that numerous. */
-  private static final int MAX_THREADS = 20_000;
+  static final int MAX_THREADS = 20_000;
 
   private static final int CONTEXT = 0;
   private static final int MARK = 1;
+  private static final int HAS_SLOT = 2;
   private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(Object[].class);
+  private static final AtomicReference<ThreadContexts> INSTALLED = new AtomicReference<>();
 
   // The values are of a JDK class, since a thread may outlive an undeployed application.
-  private static final ThreadLocal<Object[]> CELLS = new ThreadLocal<>();
-  private static final Queue<Slot> SLOTS = new ConcurrentLinkedQueue<>();
-  private static final AtomicInteger SLOT_COUNT = new AtomicInteger();
-  private static final AtomicBoolean HAS_OVERFLOWED = new AtomicBoolean();
-  private static final AtomicBoolean IS_INSTALLED = new AtomicBoolean();
+  @SuppressWarnings("ThreadLocalUsage") // there is one instance
+  private final ThreadLocal<Object[]> local = new ThreadLocal<>();
 
+  // By thread ID, since the common pool's threads lose their thread-locals between tasks.
+  private final Map<Long, Slot> slots = new ConcurrentHashMap<>();
   private final ContextStorage storage;
   private final boolean isMirror;
+  private final int maxThreads;
+  private final LongSupplier clock;
+  private volatile Long refusedAt; // when a thread last got no slot; null if never
+  private volatile boolean isThreadLocal = true;
 
-  ThreadContexts(ContextStorage storage) {
+  ThreadContexts(ContextStorage storage, int maxThreads, LongSupplier clock) {
     this.storage = storage;
+    this.maxThreads = maxThreads;
+    this.clock = clock;
     isMirror = storage != ContextStorage.defaultStorage();
   }
 
@@ -50,66 +58,99 @@ public final class ThreadContexts implements ContextStorage {
     ClassLoader ofApi = ContextStorage.class.getClassLoader();
     boolean isInJavaAgent = ofApi == null;
     if (isInJavaAgent || ofApi == ThreadContexts.class.getClassLoader()) {
-      ContextStorage.addWrapper(
-          storage -> IS_INSTALLED.getAndSet(true) ? storage : new ThreadContexts(storage));
+      ContextStorage.addWrapper(ThreadContexts::wrap);
     }
   }
 
-  /** Call it only once a span has started: OpenTelemetry accepts no wrapper afterwards. */
-  static boolean isInstalled() {
-    var unused = ContextStorage.get();
-    return IS_INSTALLED.get();
+  /** The strict storage must stay outermost: it names its caller, and tests close it. */
+  private static ContextStorage wrap(ContextStorage storage) {
+    ThreadContexts ours = new ThreadContexts(storage, MAX_THREADS, System::nanoTime);
+    boolean isStrict = storage instanceof AutoCloseable;
+    return !isStrict && INSTALLED.compareAndSet(null, ours) ? ours : storage;
   }
 
-  /** Whether every thread has got a slot. */
-  static boolean isComplete() {
-    return !HAS_OVERFLOWED.get();
+  /** Null until a context is used, and for good if that preceded {@link #install}. */
+  static ThreadContexts installed() {
+    return INSTALLED.get();
   }
 
-  static Iterable<Slot> slots() {
-    return SLOTS;
-  }
-
-  static synchronized void removeEndedThreads() {
-    for (Iterator<Slot> slots = SLOTS.iterator(); slots.hasNext(); ) {
-      Thread thread = slots.next().get();
-      if (thread == null || !thread.isAlive()) {
-        slots.remove();
-        SLOT_COUNT.decrementAndGet();
-      }
+  /**
+   * Gives up if a framework has its own storage. That of Vert.x uses the default one on other
+   * threads, and its tracer bypasses wrappers, so no attached context would reveal it.
+   */
+  void checkProviders() {
+    if (isMirror
+        && ServiceLoader.load(ContextStorageProvider.class, ContextStorage.class.getClassLoader())
+            .stream()
+            .anyMatch(each -> !each.type().getName().contains("opentelemetry.sdk.testing."))) {
+      isThreadLocal = false;
     }
   }
 
-  static boolean isCrowded() {
-    return SLOT_COUNT.get() > MAX_THREADS / 4;
+  /** Whether contexts belong to threads. Once false, it stays so and the slots mean nothing. */
+  boolean isThreadLocal() {
+    return isThreadLocal;
+  }
+
+  /** For how many nanoseconds every thread that has attached a context has got a slot. */
+  long completeFor() {
+    Long time = refusedAt;
+    return time == null ? Long.MAX_VALUE : clock.getAsLong() - time;
+  }
+
+  Iterable<Slot> slots() {
+    return slots.values();
+  }
+
+  void removeEndedThreads() {
+    slots.values().removeIf(each -> each.liveThread() == null);
+  }
+
+  boolean isCrowded() {
+    return slots.size() > maxThreads / 4;
   }
 
   @Override
   @SuppressWarnings("MustBeClosedChecker") // the caller closes it
   public Scope attach(Context context) {
     Scope mirrored = isMirror ? storage.attach(context) : Scope.noop();
-    Object[] cells = CELLS.get();
+    if (context == null || (isMirror && !reachesDefaultStorage(context))) {
+      return mirrored;
+    }
+    Object[] cells = local.get();
     if (cells == null) {
-      cells = register();
+      cells = new Object[HAS_SLOT + 1];
+      local.set(cells);
     }
     Object previous = cells[CONTEXT];
-    if (context == null || context == previous) {
+    if (context == previous) {
       return mirrored;
+    }
+    if (cells[HAS_SLOT] == null) {
+      register(cells);
     }
     switchTo(cells, context);
     return new Attachment(context, previous, mirrored);
   }
 
-  private static Object[] register() {
-    Object[] cells = new Object[2];
-    CELLS.set(cells);
-    if (SLOT_COUNT.get() < MAX_THREADS) {
-      SLOT_COUNT.incrementAndGet();
-      SLOTS.add(new Slot(cells));
-    } else {
-      HAS_OVERFLOWED.set(true);
+  /** Only the default storage is known to be thread-local. A wrapper may add values on the way. */
+  private boolean reachesDefaultStorage(Context attached) {
+    Context stored = ContextStorage.defaultStorage().current();
+    if (isThreadLocal
+        && stored != attached
+        && (stored == null || Span.fromContext(stored) != Span.fromContext(attached))) {
+      isThreadLocal = false;
     }
-    return cells;
+    return isThreadLocal;
+  }
+
+  private void register(Object[] cells) {
+    if (slots.size() < maxThreads) {
+      slots.put(Thread.currentThread().getId(), new Slot(cells));
+      cells[HAS_SLOT] = true;
+    } else {
+      refusedAt = clock.getAsLong();
+    }
   }
 
   private static void switchTo(Object[] cells, Object context) {
@@ -123,7 +164,7 @@ public final class ThreadContexts implements ContextStorage {
     if (isMirror) {
       return storage.current();
     }
-    Object[] cells = CELLS.get();
+    Object[] cells = local.get();
     return cells == null ? null : (Context) cells[CONTEXT];
   }
 
@@ -133,7 +174,7 @@ public final class ThreadContexts implements ContextStorage {
   }
 
   /** As in the default storage, closing has no effect while another context is current. */
-  private static final class Attachment implements Scope {
+  private final class Attachment implements Scope {
     private final Object previous;
     private final Scope mirrored;
     private Context context; // null once closed
@@ -146,10 +187,15 @@ public final class ThreadContexts implements ContextStorage {
 
     @Override
     public void close() {
-      Object[] cells = CELLS.get();
+      Object[] cells = local.get();
       if (context != null && cells != null && cells[CONTEXT] == context) {
         context = null;
         switchTo(cells, previous);
+        // Virtual threads end faster than the sampler could remove their slots.
+        if (previous == null && ThreadReader.isVirtual(Thread.currentThread())) {
+          slots.remove(Thread.currentThread().getId());
+          cells[HAS_SLOT] = null;
+        }
       }
       mirrored.close();
     }
@@ -164,6 +210,12 @@ public final class ThreadContexts implements ContextStorage {
     private Slot(Object[] cells) {
       super(Thread.currentThread());
       this.cells = cells;
+    }
+
+    /** Null once it has ended. */
+    Thread liveThread() {
+      Thread thread = get();
+      return thread != null && thread.isAlive() ? thread : null;
     }
 
     /** The ID of the current span, or null. */

@@ -23,6 +23,10 @@ class ThreadReader {
     }
   }
 
+  static boolean isVirtual(Thread thread) {
+    return thread.getClass().getName().equals("java.lang.VirtualThread");
+  }
+
   /** Stops no thread. */
   ThreadState state(Thread thread) {
     return ThreadState.of(thread);
@@ -44,6 +48,11 @@ class ThreadReader {
 
   /** In nanoseconds; negative if unknown. */
   long cpuTime(Thread thread) {
+    return -1;
+  }
+
+  /** Of all threads, in nanoseconds; negative if unknown. */
+  long processCpuTime() {
     return -1;
   }
 

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 record ThreadState(ActivityType type, String blocker, long ownerId, String ownerName) {
   static final ThreadState NO_THREAD = new ThreadState(ActivityType.NO_THREAD, "", -1, "");
+  static final ThreadState NO_CPU = new ThreadState(ActivityType.NO_CPU, "", -1, "");
 
   /** Some programs put a URL or a user into a thread's name. Tomcat puts its address there. */
   private static final Pattern PLAIN_NAME = Pattern.compile("(?:[\\w#-]|(?<=\\d)\\.(?=\\d)){1,64}");
@@ -33,10 +34,14 @@ record ThreadState(ActivityType type, String blocker, long ownerId, String owner
   /** For a virtual thread, or without the module {@code java.management}. */
   static ThreadState of(Thread thread) {
     Object blocker = LockSupport.getBlocker(thread);
-    return of(
-        thread.getState(),
-        /* isInNative= */ false,
-        blocker == null ? "" : blocker.getClass().getName());
+    Thread.State state = thread.getState();
+    // Only its text tells whether a virtual thread has a carrier, as in "/runnable@worker-1".
+    if (state == Thread.State.RUNNABLE
+        && ThreadReader.isVirtual(thread)
+        && thread.toString().endsWith("/runnable")) {
+      return NO_CPU;
+    }
+    return of(state, /* isInNative= */ false, blocker == null ? "" : blocker.getClass().getName());
   }
 
   ThreadState ownedBy(long id, String name) {

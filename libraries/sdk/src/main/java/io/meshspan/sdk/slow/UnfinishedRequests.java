@@ -73,8 +73,8 @@ final class UnfinishedRequests {
     long now = root.span.toSpanData().getStartEpochNanos() + root.age;
     List<EventData> events = new ArrayList<>();
     for (SlowSpan each : parts) {
-      each.profile.addTo(
-          each == root ? attributes : Attributes.builder(), events, now - each.age, each.age);
+      AttributesBuilder usage = each == root ? attributes : Attributes.builder();
+      each.profile.addTo(usage, events, SpanProfile.MAX_EVENTS, now - each.age, each.age);
     }
     Span report =
         tracer

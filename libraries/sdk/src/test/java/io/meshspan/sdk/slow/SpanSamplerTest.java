@@ -19,6 +19,7 @@ import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.testing.time.TestClock;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanLimits;
 import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
@@ -31,8 +32,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
@@ -48,6 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings("try") // scopes are only closed
 final class SpanSamplerTest {
   private static final Duration ROUND = Duration.ofMillis(100);
+  private static final int MAX_THREADS = 4;
   private static final String HERE = SpanSamplerTest.class.getName() + ".";
   private static final AttributeKey<String> TYPE = stringKey("runtime.activity.type");
   private static final AttributeKey<String> FUNCTION = stringKey("code.function.name");
@@ -62,13 +66,17 @@ final class SpanSamplerTest {
                   .addSpanProcessor(SimpleSpanProcessor.create(exported))
                   .build())
           .build();
-  private final ContextStorage storage = new ThreadContexts(ContextStorage.defaultStorage());
+  private final ThreadContexts storage =
+      new ThreadContexts(ContextStorage.defaultStorage(), MAX_THREADS, this::tick);
   private final Map<String, SpanProfile> profiles = new HashMap<>();
   private final List<ReadableSpan> open = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
+  private final AtomicLong ticks = new AtomicLong();
   private final AtomicLong progress = new AtomicLong();
+  private SpanLimits limits = SpanLimits.getDefault();
   private ThreadFactory factory = Thread::new;
+  private volatile boolean isOver;
   private SpanSampler sampler = sampler(ThreadReader.open());
 
   private SpanSampler sampler(ThreadReader reader) {
@@ -76,11 +84,17 @@ final class SpanSamplerTest {
     StackSampler stacks =
         new StackSampler(reader, new ApplicationCode(getClass().getName()), clock::nanoTime, cpu);
     return new SpanSampler(
-        profiles, ROUND.toNanos(), reader, stacks, new UnfinishedRequests(() -> sdk));
+        profiles, ROUND.toNanos(), storage, reader, stacks, new UnfinishedRequests(() -> sdk));
+  }
+
+  /** Like a real clock, it never gives the same time twice. */
+  private long tick() {
+    return clock.nanoTime() + ticks.incrementAndGet();
   }
 
   @AfterEach
   void stopThreads() throws InterruptedException {
+    isOver = true;
     threads.forEach(Thread::interrupt);
     for (Thread thread : threads) {
       thread.join();
@@ -136,7 +150,8 @@ final class SpanSamplerTest {
   private SpanData end(Span span) {
     span.end();
     open.remove((ReadableSpan) span);
-    return new ProfiledSpan((ReadableSpan) span, profiles.get(span.getSpanContext().getSpanId()))
+    return new ProfiledSpan(
+            (ReadableSpan) span, profiles.get(span.getSpanContext().getSpanId()), limits)
         .toSpanData();
   }
 
@@ -211,6 +226,146 @@ final class SpanSamplerTest {
     assertThat(ended.getAttributes().get(doubleKey("runtime.span.cpu_time"))).isPositive();
     assertThat(ended.getAttributes().get(longKey("runtime.span.allocated")))
         .isGreaterThan(10_000_000);
+  }
+
+  /** A thread that computes, and of each round gets that much CPU time, as does its process. */
+  private Span computingSpan(Duration perRound, boolean hasThreadTime) {
+    ThreadReader real = ThreadReader.open();
+    long start = clock.nanoTime();
+    sampler =
+        sampler(
+            new ThreadReader() {
+              @Override
+              Map<Long, Dump> dumpAll(Set<Long> ids) {
+                return real.dumpAll(ids);
+              }
+
+              @Override
+              long cpuTime(Thread thread) {
+                return hasThreadTime ? processCpuTime() : -1;
+              }
+
+              @Override
+              long processCpuTime() {
+                return (clock.nanoTime() - start) / ROUND.toNanos() * perRound.toNanos();
+              }
+            });
+    rounds(1);
+    Span span = request();
+    run(span, this::spin);
+    await().until(() -> progress.get() > 0);
+    return span;
+  }
+
+  private Object spin() {
+    while (!isOver) {
+      progress.lazySet(1);
+    }
+    return this;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, true, 10, cpu spin 1.0",
+    "90, true, 10, cpu spin 0.9",
+    "25, true, 10, cpu spin 0.25|no_cpu spin 0.675",
+    "25, false, 10, cpu spin 0.25|no_cpu spin 0.675",
+    "25, true, 1, cpu spin 0.025"
+  })
+  void aRunnableThreadIsOnTheCpuOnlyForItsCpuTime(
+      int millis, boolean hasThreadTime, int rounds, String expected) {
+    Span span = computingSpan(Duration.ofMillis(millis), hasThreadTime);
+    rounds(rounds);
+
+    assertThat(activities(end(span))).containsExactlyInAnyOrder(expected.split("\\|"));
+  }
+
+  @Test
+  void samplesGetOnlyTheRoomThatTheSpansLimitsLeave() {
+    limits =
+        SpanLimits.builder()
+            .setMaxNumberOfEvents(2)
+            .setMaxNumberOfAttributes(1)
+            .setMaxNumberOfAttributesPerEvent(4)
+            .setMaxAttributeValueLength(8)
+            .build();
+    Span span = request().addEvent("own").setAttribute("own", "is not cut again");
+    rounds(2);
+    park(span, this::borrow);
+    rounds(5);
+
+    SpanData ended = end(span);
+    assertThat(activities(ended)).containsExactly("null null null", "pool io.meshs 0.5");
+    assertThat(ended.getEvents().get(1).getAttributes().size()).isEqualTo(4);
+    assertThat(ended.getAttributes())
+        .isEqualTo(Attributes.of(stringKey("own"), "is not cut again"));
+  }
+
+  @Test
+  void aSampleAfterALongGapDoesNotStandForAllOfIt() {
+    Span span = request();
+    park(span, this::borrow);
+    clock.advance(Duration.ofSeconds(9));
+    sampler.sample(open, Duration.ofSeconds(9).toNanos());
+
+    assertThat(activities(end(span))).containsExactly("pool borrow 2.0");
+  }
+
+  /** Its threads lose their thread-locals whenever they run out of work. */
+  @Test
+  void theCommonPoolUsesUpNoSlots() throws Exception {
+    Map<Thread, Thread> workers = new HashMap<>();
+    for (int i = 0; i < 10 * MAX_THREADS; i++) {
+      CompletableFuture<Thread> done = new CompletableFuture<>();
+      ForkJoinPool.commonPool()
+          .execute(
+              () -> {
+                storage.attach(Context.root()).close();
+                done.complete(Thread.currentThread());
+              });
+      Thread worker = workers.computeIfAbsent(done.get(), same -> same);
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> worker.getState() != Thread.State.RUNNABLE);
+    }
+
+    assertThat(storage.slots()).hasSizeLessThanOrEqualTo(workers.size());
+  }
+
+  @Test
+  void afterTooManyThreadsSamplingResumesAlsoForAThreadThatWasRefused() throws Exception {
+    for (int i = 0; i < MAX_THREADS; i++) {
+      park(Span.getInvalid(), this::borrow);
+    }
+    Span unseen = request();
+    Span later = sdk.getTracer("test").spanBuilder("later").startSpan();
+    CountDownLatch burst = new CountDownLatch(1);
+    Thread refused =
+        park(
+            unseen,
+            () -> {
+              burst.await();
+              try (Scope scope = storage.attach(Context.root().with(later))) {
+                progress.set(1);
+                return borrow();
+              }
+            });
+    rounds(5);
+    assertThat(activities(end(unseen))).isEmpty();
+
+    for (Thread each : threads.subList(0, MAX_THREADS)) {
+      each.interrupt();
+      each.join();
+    }
+    storage.removeEndedThreads();
+    burst.countDown();
+    await().until(() -> progress.get() == 1 && refused.getState() == Thread.State.WAITING);
+    open.add((ReadableSpan) later);
+    Span queued = request();
+    rounds(3);
+
+    assertThat(activities(end(later))).containsExactly("pool borrow 0.3");
+    assertThat(activities(end(queued))).containsExactly("no_thread null 0.3");
   }
 
   @Test
@@ -362,13 +517,53 @@ final class SpanSamplerTest {
     assertThat(profiles).isEmpty();
   }
 
-  @Test
-  void aVirtualThreadIsSampledToo() throws Exception {
+  private void useVirtualThreads() throws Exception {
     assumeTrue(Runtime.version().feature() >= 21, "Virtual threads need JDK 21.");
     Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
     factory =
         (ThreadFactory)
             Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
+  }
+
+  @Test
+  void aVirtualThreadFreesItsSlotWithItsScope() throws Exception {
+    useVirtualThreads();
+    run(Span.getInvalid(), () -> this).join();
+
+    assertThat(storage.slots()).isEmpty();
+  }
+
+  @Test
+  void aVirtualThreadWithoutACarrierWaitsForACpu() throws Exception {
+    useVirtualThreads();
+    Span span = request();
+    Thread waiting =
+        park(
+            span,
+            () -> {
+              LockSupport.park(this);
+              return this;
+            });
+    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+      CountDownLatch mounted = new CountDownLatch(1);
+      factory
+          .newThread(
+              () -> {
+                mounted.countDown();
+                var unused = spin();
+              })
+          .start();
+      mounted.await();
+    }
+    LockSupport.unpark(waiting);
+    rounds(5);
+
+    assertThat(activities(end(span))).singleElement().asString().matches("no_cpu .* 0.5");
+  }
+
+  @Test
+  void aVirtualThreadIsSampledToo() throws Exception {
+    useVirtualThreads();
     park(Span.getInvalid(), this::load);
     Span span = request();
     park(span, this::load);
