@@ -41,6 +41,15 @@ final class QueryContext {
     depth++;
   }
 
+  void runWithPermit(Runnable step) {
+    enter();
+    try {
+      step.run();
+    } finally {
+      leave();
+    }
+  }
+
   /** Acquires the permit if that is possible without waiting. */
   boolean tryEnter() {
     if (depth == 0 && !limiter.tryEnter()) {

@@ -41,6 +41,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -162,6 +163,10 @@ public final class QueryService implements SpanAccess {
     return new SpanProjection(all.range(), withinMesh(all.predicate()), all.keys());
   }
 
+  private TraceFilter withinMesh(TraceFilter all) {
+    return new TraceFilter(all.range(), withinMesh(all.predicate()), all.keys());
+  }
+
   public FamilyClassifier classifier() {
     return (FamilyClassifier) shared.get(FamilyClassifier.class);
   }
@@ -190,12 +195,13 @@ public final class QueryService implements SpanAccess {
    * MemoryLimitException} when too many others are running. The store's warnings go to the client.
    */
   public QueryService askedBy(QueryClient client) {
+    QueryContext own = new QueryContext(client, client.warnings(), limiter);
     return new QueryService(
-        store.withWarnings(client.warnings()::add),
+        store.withWarnings(client.warnings()::add).withPermit(own::runWithPermit),
         archive,
         limiter,
         scanTime,
-        Optional.of(new QueryContext(client, client.warnings(), limiter)),
+        Optional.of(own),
         addresses,
         nodes,
         shared,
@@ -240,14 +246,7 @@ public final class QueryService implements SpanAccess {
   /** Passes all matching traces to the visitor, newest start first. */
   public void scan(TraceFilter filter, TraceVisitor visitor) {
     QueryContext current = context();
-    current.enter();
-    try {
-      store.scan(
-          new TraceFilter(filter.range(), withinMesh(filter.predicate()), filter.keys()),
-          current.checkingTraces(visitor));
-    } finally {
-      current.leave();
-    }
+    current.runWithPermit(() -> store.scan(withinMesh(filter), current.checkingTraces(visitor)));
   }
 
   /**
@@ -310,12 +309,7 @@ public final class QueryService implements SpanAccess {
   /** See {@link SpanStore#traces}. */
   public void traces(List<TraceId> ids, TraceVisitor visitor) {
     QueryContext current = context();
-    current.enter();
-    try {
-      store.traces(ids, current.checkingTraces(visitor));
-    } finally {
-      current.leave();
-    }
+    current.runWithPermit(() -> store.traces(ids, current.checkingTraces(visitor)));
   }
 
   /** See {@link SpanStore#count}. */
@@ -335,15 +329,8 @@ public final class QueryService implements SpanAccess {
   /** Passes the matching traces of a {@link TraceIdSample} to the visitor, in any order. */
   public void sample(TraceFilter filter, TraceIdSample sample, TraceVisitor visitor) {
     QueryContext current = context();
-    current.enter();
-    try {
-      store.sample(
-          new TraceFilter(filter.range(), withinMesh(filter.predicate()), filter.keys()),
-          sample,
-          current.checkingTraces(visitor));
-    } finally {
-      current.leave();
-    }
+    current.runWithPermit(
+        () -> store.sample(withinMesh(filter), sample, current.checkingTraces(visitor)));
   }
 
   /** See {@link SpanStore#isRemote}. */
@@ -513,16 +500,8 @@ public final class QueryService implements SpanAccess {
   /** The spans of a remote store are joined in this process, which needs a memory permit. */
   private void readCalls(TimeRange range, ServiceCallObserver observer) {
     QueryContext current = context();
-    if (!store.isRemote()) {
-      store.calls(range, current.checkingCalls(observer));
-      return;
-    }
-    current.enter();
-    try {
-      store.calls(range, current.checkingCalls(observer));
-    } finally {
-      current.leave();
-    }
+    Executor permit = store.isRemote() ? current::runWithPermit : Runnable::run;
+    permit.execute(() -> store.calls(range, current.checkingCalls(observer)));
   }
 
   /** Counts calls between processes, within the time limit. */

@@ -1,5 +1,6 @@
 package io.meshspan.store;
 
+import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -10,9 +11,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,14 +36,16 @@ public final class LogMergingStore implements SpanStore {
 
   private final SpanStore store;
   private final Presence logs;
+  private final Executor permit;
 
   public LogMergingStore(SpanStore store) {
-    this(store, new Presence(store));
+    this(store, new Presence(store), Runnable::run);
   }
 
-  private LogMergingStore(SpanStore store, Presence logs) {
+  private LogMergingStore(SpanStore store, Presence logs, Executor permit) {
     this.store = store;
     this.logs = logs;
+    this.permit = permit;
   }
 
   /** Whether a store has had log data. Another backend may add the first to a remote store. */
@@ -92,6 +97,11 @@ public final class LogMergingStore implements SpanStore {
   @Override
   public boolean contains(TraceId id) {
     return logs.exist() ? trace(id).isPresent() : store.contains(id);
+  }
+
+  @Override
+  public boolean isKnown(TraceId id) {
+    return store.isKnown(id);
   }
 
   @Override
@@ -151,7 +161,7 @@ public final class LogMergingStore implements SpanStore {
 
   private static TraceVisitor merging(TraceFilter filter, TraceVisitor visitor) {
     return TraceVisitor.asLongAs(
-        () -> visitor.onIdle() == TraceVisitor.Next.CONTINUE,
+        () -> visitor.onIdle() == Next.CONTINUE,
         stored ->
             LogSpans.merge(stored)
                 .filter(it -> it.spans().size() == stored.spans().size() || filter.matches(it))
@@ -159,19 +169,55 @@ public final class LogMergingStore implements SpanStore {
                 .orElseGet(visitor::onIdle));
   }
 
-  /** Whether a record meets a condition. Only whole traces can then answer, not columns. */
-  private boolean needsTraces(TimeRange range, SpanPredicate predicate) {
-    AtomicBoolean isFound = new AtomicBoolean();
-    Optional<SpanPredicate> records = recordsFor(predicate);
-    if (records.isPresent() && logs.exist()) {
-      store.observe(
-          SpanProjection.of(range.widenedBy(MARGIN_NANOS), records.get()),
-          any -> {
-            isFound.set(true);
-            return TraceVisitor.Next.STOP;
-          });
+  /**
+   * Reports the spans that match only with their records. The store's columns have all others, so
+   * only traces with a matching record are read.
+   *
+   * @return false if the observer has stopped the scan
+   */
+  private boolean observeLogged(
+      SpanProjection projection, TraceIdSample sample, SpanObserver observer) {
+    Optional<SpanPredicate> records = recordsFor(projection.predicate());
+    if (records.isEmpty() || !logs.exist()) {
+      return true;
     }
-    return isFound.get();
+    TimeRange range = projection.range().widenedBy(MARGIN_NANOS);
+    AtomicBoolean isFound = new AtomicBoolean();
+    AtomicBoolean isStopped = new AtomicBoolean();
+    Predicate<Next> continues =
+        next -> isStopped.compareAndSet(false, next == Next.STOP) && next == Next.CONTINUE;
+    BooleanSupplier isActive = () -> continues.test(observer.onIdle());
+    store.observe(
+        SpanProjection.of(range, records.get()),
+        SpanObserver.asLongAs(
+            isActive,
+            any -> {
+              isFound.set(true);
+              return Next.STOP;
+            }));
+    TraceVisitor visitor =
+        stored -> {
+          List<Span> own = LogSpans.without(stored.spans());
+          List<Span> merged = LogSpans.merge(stored).map(Trace::spans).orElse(own);
+          for (int i = 0; i < own.size(); i++) {
+            if (projection.matches(merged.get(i))
+                && !projection.matches(own.get(i))
+                && !continues.test(
+                    observer.accept(SpanCursor.of(merged.get(i), projection.keys())))) {
+              return Next.STOP;
+            }
+          }
+          return isActive.getAsBoolean() ? Next.CONTINUE : Next.STOP;
+        };
+    if (isFound.get()) {
+      permit.execute(
+          () ->
+              store.sample(
+                  new TraceFilter(range, records.get()),
+                  sample,
+                  TraceVisitor.asLongAs(isActive, visitor)));
+    }
+    return !isStopped.get();
   }
 
   private SpanPredicate onlySpans(SpanPredicate predicate) {
@@ -184,9 +230,7 @@ public final class LogMergingStore implements SpanStore {
 
   @Override
   public void observe(SpanProjection projection, SpanObserver observer) {
-    if (needsTraces(projection.range(), projection.predicate())) {
-      SpanStore.super.observe(projection, observer);
-    } else {
+    if (observeLogged(projection, TraceIdSample.ALL, observer)) {
       store.observe(onlySpans(projection), observer);
     }
   }
@@ -194,27 +238,21 @@ public final class LogMergingStore implements SpanStore {
   @Override
   public void observeSample(
       SpanProjection projection, TraceIdSample sample, SpanObserver observer) {
-    if (needsTraces(projection.range(), projection.predicate())) {
-      SpanStore.super.observeSample(projection, sample, observer);
-    } else {
+    if (observeLogged(projection, sample, observer)) {
       store.observeSample(onlySpans(projection), sample, observer);
     }
   }
 
   @Override
   public void observeSlowest(SpanProjection projection, int traces, SpanObserver observer) {
-    if (needsTraces(projection.range(), projection.predicate())) {
-      SpanStore.super.observe(projection, observer);
-    } else {
+    if (observeLogged(projection, TraceIdSample.ALL, observer)) {
       store.observeSlowest(onlySpans(projection), traces, observer);
     }
   }
 
   @Override
   public void sum(SpanProjection projection, SpanGrouping grouping, SpanObserver observer) {
-    if (needsTraces(projection.range(), projection.predicate())) {
-      SpanStore.super.observe(projection, observer);
-    } else {
+    if (observeLogged(projection, TraceIdSample.ALL, observer)) {
       store.sum(onlySpans(projection), grouping, observer);
     }
   }
@@ -222,9 +260,8 @@ public final class LogMergingStore implements SpanStore {
   @Override
   public void count(
       TimeRange range, SpanPredicate predicate, long stepNanos, SpanCountObserver observer) {
-    if (needsTraces(range, predicate)) {
-      SpanStore.super.observe(SpanProjection.of(range, predicate), observer.ofSingleSpans());
-    } else {
+    if (observeLogged(
+        SpanProjection.of(range, predicate), TraceIdSample.ALL, observer.ofSingleSpans())) {
       store.count(range, onlySpans(predicate), stepNanos, observer);
     }
   }
@@ -295,12 +332,19 @@ public final class LogMergingStore implements SpanStore {
     return store.countSpans(range) - countRecords(range);
   }
 
-  /** The number of traces includes those of which only records have arrived. */
+  /** ClickHouse and older segments count records as spans. Their traces remain counted. */
   @Override
   public StoreCounts counts() {
+    long droppedBefore = store.isRemote() ? 0 : store.counts().recordsDropped();
     long records = countRecords(TimeRange.ALWAYS);
     StoreCounts all = store.counts();
-    return new StoreCounts(Math.max(0, all.spans() - records), all.traces(), all.spansDropped());
+    long amongSpans = Math.max(0, records - all.records() - (all.recordsDropped() - droppedBefore));
+    return new StoreCounts(
+        Math.max(0, all.spans() - amongSpans),
+        all.traces(),
+        all.spansDropped(),
+        all.records() + amongSpans,
+        all.recordsDropped());
   }
 
   private long countRecords(TimeRange range) {
@@ -333,7 +377,12 @@ public final class LogMergingStore implements SpanStore {
 
   @Override
   public SpanStore withWarnings(Consumer<StoreWarning> listener) {
-    return new LogMergingStore(store.withWarnings(listener), logs);
+    return new LogMergingStore(store.withWarnings(listener), logs, permit);
+  }
+
+  @Override
+  public SpanStore withPermit(Executor other) {
+    return new LogMergingStore(store, logs, other);
   }
 
   @Override

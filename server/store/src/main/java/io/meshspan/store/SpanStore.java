@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -48,6 +49,11 @@ public interface SpanStore extends AutoCloseable {
   /** Whether any span of this trace is stored. */
   boolean contains(TraceId id);
 
+  /** Whether a span or log record of this trace is stored. Cheap, so false for a remote store. */
+  default boolean isKnown(TraceId id) {
+    return !isRemote() && contains(id);
+  }
+
   /** The earliest start of a stored span, in nanoseconds since 1970. */
   OptionalLong earliestStart();
 
@@ -75,16 +81,18 @@ public interface SpanStore extends AutoCloseable {
   default void observe(SpanProjection projection, SpanObserver observer) {
     scan(
         new TraceFilter(projection.range(), projection.predicate()),
-        trace -> {
-          for (Span span : trace.spans()) {
-            if (projection.matches(span)
-                && observer.accept(SpanCursor.of(span, projection.keys()))
-                    == TraceVisitor.Next.STOP) {
-              return TraceVisitor.Next.STOP;
-            }
-          }
-          return TraceVisitor.Next.CONTINUE;
-        });
+        TraceVisitor.asLongAs(
+            () -> observer.onIdle() == TraceVisitor.Next.CONTINUE,
+            trace -> {
+              for (Span span : trace.spans()) {
+                if (projection.matches(span)
+                    && observer.accept(SpanCursor.of(span, projection.keys()))
+                        == TraceVisitor.Next.STOP) {
+                  return TraceVisitor.Next.STOP;
+                }
+              }
+              return TraceVisitor.Next.CONTINUE;
+            }));
   }
 
   /** Like {@link #observe}, but only the spans of a sample of the traces. */
@@ -263,6 +271,15 @@ public interface SpanStore extends AutoCloseable {
    *     several times
    */
   default SpanStore withWarnings(Consumer<StoreWarning> listener) {
+    return this;
+  }
+
+  /**
+   * Returns a view of this store for a caller that limits the memory of queries.
+   *
+   * @param permit runs, on the calling thread, each step of a scan of spans that reads whole traces
+   */
+  default SpanStore withPermit(Executor permit) {
     return this;
   }
 

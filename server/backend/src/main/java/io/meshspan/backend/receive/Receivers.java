@@ -10,6 +10,7 @@ import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.receive.ingest.ArrivalCounter;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.ExporterReports;
+import io.meshspan.backend.receive.ingest.HeapGuard;
 import io.meshspan.backend.receive.ingest.Ingest;
 import io.meshspan.backend.receive.ingest.IngestCodec;
 import io.meshspan.backend.receive.ingest.IngestService;
@@ -85,11 +86,11 @@ public final class Receivers {
       UnaryOperator<Span> normalizer,
       Consumer<List<Span>> observer) {
     this.store = store;
-    this.limits = limits;
+    this.limits = limits.guardedBy(new HeapGuard());
     this.normalizer = normalizer;
     this.observer = observer;
     this.budget = new MessageBudget(limits);
-    this.otlp = new OtlpDecoder(limits);
+    this.otlp = new OtlpDecoder(this.limits);
     this.logs = new LogIngest(store, observer);
     for (Protocol each : Protocol.values()) {
       counters.put(each, new ReceiveCounter());
@@ -243,6 +244,7 @@ public final class Receivers {
     DecodedBatch batch;
     try {
       batch = otlp.decodeJson(message);
+      batch.checkRoom();
     } catch (RejectedMessageException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -3,6 +3,8 @@ package io.meshspan.backend.receive;
 import static io.meshspan.backend.SentSpans.entry;
 import static io.meshspan.backend.SentSpans.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,6 +47,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -110,7 +113,7 @@ final class OtlpLogsTest {
         request(
             "shop",
             List.of(
-                log(WARN, "Low stock"), log(INFO, "Hello"), log(ERROR, "Unsampled").setFlags(0)));
+                log(WARN, "Low stock"), log(INFO, "Hello"), log(ERROR, "Unsampled").setFlags(2)));
     for (int attempt = 0; attempt < 2; attempt++) {
       assertThat(
               post(
@@ -216,6 +219,78 @@ final class OtlpLogsTest {
     assertThat(eventNames()).containsExactly("exception", "log");
   }
 
+  @Test
+  void recordsOfAnSdkThatNeverSetsFlagsMayPrecedeTheirSpan() throws Exception {
+    start(BackendConfig.onFreePorts());
+
+    export(request("shop", List.of(log(ERROR, "Failed").setFlags(0))));
+    send(span());
+
+    assertThat(eventNames()).containsExactly("log");
+  }
+
+  @Test
+  void anSdkThatSetsFlagsNeedsAKnownTraceForARecordWithout() throws Exception {
+    start(BackendConfig.onFreePorts());
+    send(span());
+
+    export(
+        request(
+            "shop",
+            List.of(
+                log(ERROR, "Sampled").setTraceId(SentSpans.bytes(7, 7)),
+                log(ERROR, "Unsampled").setTraceId(SentSpans.bytes(8, 8)).setFlags(0),
+                log(ERROR, "Known").setFlags(0))));
+
+    assertThat(events().findValuesAsText("stringValue")).containsExactly("ERROR", "Known");
+    JsonNode status = client.json("/api/meshspan/status");
+    assertThat(status.at("/logRecords/filtered").asLong()).isOne();
+    assertThat(status.path("logRecordsHeld").asLong()).isEqualTo(2);
+    assertThat(status.path("tracesHeld").asLong()).isOne();
+  }
+
+  @Test
+  void theNameOfAnEventIsShownForProtobufAndJson() throws Exception {
+    start(BackendConfig.onFreePorts());
+    send(span());
+
+    export(request("shop", List.of(log(ERROR, "").setEventName("payment.declined"))));
+    postRecord("\"severityNumber\": 17, \"eventName\": \"payment.expired\"");
+
+    assertThat(events().findValuesAsText("stringValue"))
+        .containsExactly("ERROR", "payment.declined", "ERROR", "payment.expired");
+    assertThat(
+            traceQl("/api/search", "{event.log.event_name = \"payment.declined\"}").path("traces"))
+        .hasSize(1);
+  }
+
+  @Test
+  void levelsWithoutANumberAreReadForProtobufAndJson() throws Exception {
+    start(BackendConfig.onFreePorts());
+    send(span());
+    List<String> levels =
+        List.of(
+            "ERR", "crit", "ALERT", "ERROR2", "ERROR+2", "EMERG", "FATAL4", "WARN3", "notice",
+            "INFO2");
+
+    export(request("shop", levels.stream().map(each -> log(0, "").setSeverityText(each)).toList()));
+    levels.forEach(each -> postRecord("\"severityText\": \"" + each + "\""));
+
+    assertThat(
+            events().findValuesAsText("stringValue").stream()
+                .collect(groupingBy(each -> each, counting())))
+        .isEqualTo(Map.of("ERROR", 10L, "FATAL", 4L, "WARN", 2L));
+  }
+
+  private void postRecord(String fields) {
+    String request =
+        """
+        {"resourceLogs": [{"scopeLogs": [{"logRecords": [{"traceId": "%s", "spanId": "0000000000000001", %s}]}]}]}
+        """;
+    assertThat(postJson("/v1/logs", request.formatted(SentSpans.TRACE, fields)).body())
+        .isEqualTo("{}");
+  }
+
   private String json() {
     return """
         {"resourceLogs": [{"scopeLogs": [{"logRecords": [
@@ -278,7 +353,7 @@ final class OtlpLogsTest {
                     log(
                             ERROR,
                             "Can't bill 'pen' (id f3a) to https://example.com/b user=y token: def")
-                        .setFlags(0)))
+                        .setFlags(2)))
             .toByteArray();
     List<String> counted = new ArrayList<>();
     try (SpanStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
@@ -307,7 +382,7 @@ final class OtlpLogsTest {
         new OtlpLogsDecoder(new OtlpDecoder(ReceiveLimits.standard()), Clock.systemUTC());
     LogRecord.Builder wrapped =
         exception(ERROR, "")
-            .setFlags(0)
+            .clearTraceId()
             .addAttributes(
                 entry("exception.stacktrace", text("Outer\nCaused by: a.Root: no room\n\tat b")));
 

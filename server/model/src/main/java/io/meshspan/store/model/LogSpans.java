@@ -32,12 +32,20 @@ public final class LogSpans {
   public static final String SEVERITY = "log.severity";
   public static final String MESSAGE = "log.message";
 
+  /** Records get this fraction of an embedded store's limits, in addition to those of spans. */
+  private static final int STORE_SHARE = 10;
+
   private static final String OWNER = PREFIX + "span_id";
 
   private LogSpans() {}
 
   public static boolean isLog(Span span) {
     return span.name().equals(NAME);
+  }
+
+  /** The limit for records that corresponds to a limit for spans. */
+  public static long shareOf(long limit) {
+    return Math.max(1, limit / STORE_SHARE);
   }
 
   /** Returns the same list if it has no log data. */
@@ -50,13 +58,20 @@ public final class LogSpans {
     return spans;
   }
 
-  /** Encodes a record. The owner is the span in which it was logged. */
+  /** Encodes a sampled record. The owner is the span in which it was logged. */
   public static Span record(
       TraceId trace, SpanId id, Optional<SpanId> owner, Event event, Resource resource) {
+    return record(trace, id, owner, event, resource, 1);
+  }
+
+  /** Encodes a record with the W3C trace flags that it was sent with. */
+  public static Span record(
+      TraceId trace, SpanId id, Optional<SpanId> owner, Event event, Resource resource, int flags) {
     return Span.builder(trace, id, NAME)
         .times(event.epochNanos(), event.epochNanos())
         .attributes(owner.map(it -> Attribute.of(OWNER, it.bits())).stream().toList())
         .events(List.of(event))
+        .flags(flags)
         .resource(resource)
         .build();
   }

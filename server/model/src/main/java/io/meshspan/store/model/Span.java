@@ -183,9 +183,9 @@ public record Span(
   }
 
   public Identity identity() {
-    return new Identity(spanId, kind, resource.service());
+    return new Identity(spanId, kind, resource.service(), LogSpans.isLog(this));
   }
 
   /** Spans of a trace with equal identities are duplicates, unless both are fragments. */
-  public record Identity(SpanId id, SpanKind kind, String service) {}
+  public record Identity(SpanId id, SpanKind kind, String service, boolean isLog) {}
 }

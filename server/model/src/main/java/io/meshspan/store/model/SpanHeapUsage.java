@@ -18,9 +18,13 @@ public final class SpanHeapUsage {
 
   /** The usage of a span with its resource and scope, although other spans may share them. */
   public static long of(Span span) {
+    return ofOwn(span) + ofShared(span);
+  }
+
+  /** The usage of a span without its resource and scope. */
+  public static long ofOwn(Span span) {
     long sum = SPAN_AND_INDEXES + span.name().length() + span.traceState().length();
     sum += span.status().message().length() + of(span.attributes());
-    sum += ofShared(span);
     if (span.fragment().isPresent()) {
       sum += OBJECT * (1 + span.fragment().get().merged().size());
     }

@@ -5,6 +5,7 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanFragment;
+import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.EnumCodes;
 import java.util.ArrayList;
@@ -18,6 +19,10 @@ final class BatchWriter extends SpanDetailsWriter {
   static final byte CODEC = 0;
   static final int HEADER_BYTES = 2;
 
+  /** Writing a frame takes several copies of it. */
+  private static final long MAX_FRAME_HEAP_BYTES =
+      Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 64);
+
   private final Map<String, Integer> strings;
   private final Map<Scope, Integer> scopes = new HashMap<>();
   private final Map<Resource, Integer> resources = new HashMap<>();
@@ -30,23 +35,24 @@ final class BatchWriter extends SpanDetailsWriter {
     this.strings = new HashMap<>(Math.min(spans, 8_192) * 4);
   }
 
-  /** Encodes a batch as one frame body, or as several if it exceeds the maximum frame size. */
+  /** Encodes a batch as one frame body, or as several if it is large. */
   static List<byte[]> bodies(List<Span> batch) {
-    byte[] body = write(batch);
-    if (body.length <= WriteAheadLog.FORMAT.maxBodyBytes()) {
-      return List.of(body);
+    if (batch.size() > 1
+        && batch.stream().mapToLong(SpanHeapUsage::ofOwn).sum() > MAX_FRAME_HEAP_BYTES) {
+      int half = batch.size() / 2;
+      List<byte[]> all = new ArrayList<>(bodies(batch.subList(0, half)));
+      all.addAll(bodies(batch.subList(half, batch.size())));
+      return all;
     }
-    if (batch.size() == 1) {
+    byte[] body = write(batch);
+    if (body.length > WriteAheadLog.FORMAT.maxBodyBytes()) {
       throw new IllegalArgumentException(
           "a span takes "
               + body.length
               + " bytes; the store accepts at most "
               + WriteAheadLog.FORMAT.maxBodyBytes());
     }
-    int half = batch.size() / 2;
-    List<byte[]> all = new ArrayList<>(bodies(batch.subList(0, half)));
-    all.addAll(bodies(batch.subList(half, batch.size())));
-    return all;
+    return List.of(body);
   }
 
   private static byte[] write(List<Span> batch) {

@@ -1,6 +1,7 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
@@ -41,8 +42,9 @@ final class Compaction {
 
   // Limits of a merged segment; they bound the memory for writing it.
   private static final long MAX_BYTES = 512L << 20;
-  private static final long MAX_SPANS = 1L << 22;
-  private static final long MAX_TABLES_HEAP_BYTES = 256L << 20;
+  private static final long MAX_HEAP_BYTES =
+      Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
+  private static final long MAX_SPANS = MAX_HEAP_BYTES / 64; // the index of traces takes that much
 
   private final AtomicReference<Snapshot> snapshot;
   private final SegmentFiles files;
@@ -121,22 +123,42 @@ final class Compaction {
   void expire() {
     lock.lock();
     try {
-      Instant oldest = clock.instant().minus(retention.age());
-      List<Segment> segments = snapshot.get().segments();
-      long[] sizes = segments.stream().mapToLong(files::bytes).toArray();
-      long bytes = Arrays.stream(sizes).sum();
-      List<Segment> expired = new ArrayList<>();
-      for (Segment segment : segments) {
-        if (bytes <= retention.bytes() && !StoreFiles.endOfHour(segment.path()).isBefore(oldest)) {
-          break;
-        }
-        bytes -= sizes[expired.size()];
-        expired.add(segment);
-      }
-      replace(expired, List.of());
+      Map<Boolean, List<Segment>> byIsOfRecords =
+          snapshot.get().segments().stream()
+              .collect(Collectors.partitioningBy(Compaction::isOfRecords));
+      replace(expired(byIsOfRecords.get(false), retention.bytes()), List.of());
+      replace(expired(byIsOfRecords.get(true), LogSpans.shareOf(retention.bytes())), List.of());
     } finally {
       lock.unlock();
     }
+  }
+
+  private List<Segment> expired(List<Segment> segments, long maxBytes) {
+    Instant oldest = clock.instant().minus(retention.age());
+    long[] sizes = segments.stream().mapToLong(files::bytes).toArray();
+    long bytes = Arrays.stream(sizes).sum();
+    List<Segment> expired = new ArrayList<>();
+    for (Segment segment : segments) {
+      if (bytes <= maxBytes && !StoreFiles.endOfHour(segment.path()).isBefore(oldest)) {
+        break;
+      }
+      bytes -= sizes[expired.size()];
+      expired.add(segment);
+    }
+    return expired;
+  }
+
+  private static boolean isOfRecords(Segment segment) {
+    return StoreFiles.isOfRecords(segment.path());
+  }
+
+  /** Segments can be merged if this is equal. */
+  private static String groupOf(Segment segment) {
+    return segment.path().getParent()
+        + "/"
+        + segment.lineage().level()
+        + "/"
+        + isOfRecords(segment);
   }
 
   private void replace(List<Segment> replaced, List<Segment> replacements) {
@@ -154,8 +176,7 @@ final class Compaction {
     Map<String, List<Segment>> groups = new LinkedHashMap<>();
     for (Segment segment : snapshot.get().segments()) {
       if (isMergeable(segment)) {
-        String hourAndLevel = segment.path().getParent() + "/" + segment.lineage().level();
-        List<Segment> group = groups.computeIfAbsent(hourAndLevel, any -> new ArrayList<>());
+        List<Segment> group = groups.computeIfAbsent(groupOf(segment), any -> new ArrayList<>());
         group.add(segment);
         if (group.size() == MERGE_FACTOR) {
           return group;
@@ -172,9 +193,7 @@ final class Compaction {
   private List<Segment> leftovers() {
     return snapshot.get().segments().stream()
         .filter(each -> each.lineage().level() == 0 && isMergeable(each))
-        .collect(
-            Collectors.groupingBy(
-                each -> each.path().getParent(), TreeMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(Compaction::groupOf, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .filter(ofHour -> ofHour.size() > 1 && isOfPastHour(ofHour.get(0)))
@@ -187,16 +206,22 @@ final class Compaction {
   }
 
   private boolean isMergeable(Segment segment) {
-    return segment.bytes() <= maxBytes / MERGE_FACTOR
+    long limit =
+        isOfRecords(segment)
+            ? Math.min(maxBytes, LogSpans.shareOf(retention.bytes()) / DiskStore.MIN_SEGMENTS)
+            : maxBytes;
+    return segment.bytes() <= limit / MERGE_FACTOR
         && segment.spans() <= MAX_SPANS / MERGE_FACTOR
-        && segment.tablesHeapBytes() <= MAX_TABLES_HEAP_BYTES / MERGE_FACTOR
+        && segment.tablesHeapBytes() <= MAX_HEAP_BYTES / MERGE_FACTOR
         && segment.damagedBlocks().isEmpty() // kept for repair
         && !unmergeable.containsKey(segment.number());
   }
 
   private Segment merge(List<Segment> inputs) throws IOException {
     try {
-      return files.write(inputs.get(0).path().getParent(), writer -> merge(inputs, writer));
+      Segment first = inputs.get(0);
+      return files.write(
+          first.path().getParent(), isOfRecords(first), writer -> merge(inputs, writer));
     } catch (RuntimeException | Error e) {
       // Not an I/O error, so a retry would fail in the same way.
       inputs.forEach(part -> unmergeable.put(part.number(), e.toString()));
@@ -225,7 +250,7 @@ final class Compaction {
       boolean continuesInNextBlock = next.isPresent() && next.get().part.id().equals(id);
       if (continuesInNextBlock || TraceParts.count(cursor.otherInputs, id) > 0) {
         joinedTraces.add(id);
-        spans = TraceParts.join(inputs, id, cache);
+        spans = TraceParts.join(inputs, id, cache, MAX_HEAP_BYTES);
       }
       writer.add(id, spans);
       throttle.onMerged(spans.size());

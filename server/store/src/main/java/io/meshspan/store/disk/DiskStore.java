@@ -265,8 +265,7 @@ public final class DiskStore extends SnapshotQueries {
       try {
         MemTable frozen = snapshot().frozen().get(0);
         long lastLog = commits.lastFrozenLog();
-        // A memtable is empty if it received only duplicates and rejected spans.
-        List<Segment> written = frozen.isEmpty() ? List.of() : List.of(segments.write(frozen));
+        List<Segment> written = segments.write(frozen);
         synchronized (snapshot) {
           snapshot.updateAndGet(current -> current.flushed(written));
         }
@@ -306,7 +305,8 @@ public final class DiskStore extends SnapshotQueries {
   @Override
   public StoreCounts counts() {
     Snapshot now = snapshot();
-    return new StoreCounts(now.spans(), now.traces(), now.spansDropped());
+    return new StoreCounts(
+        now.spans(), now.traces(), now.spansDropped(), now.records(), now.recordsDropped());
   }
 
   @Override

@@ -32,10 +32,9 @@ public record DiskStoreOptions(
     }
   }
 
-  /** Syncs every batch; memtables of 65,536 spans or an eighth of the JVM's maximum heap. */
+  /** Syncs every batch; memtables of 65,536 spans or a sixteenth of the JVM's maximum heap. */
   public static DiskStoreOptions standard() {
-    long share = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
-    long memTableBytes = Math.min(share, MAX_MEMTABLE_BYTES);
+    long memTableBytes = Math.min(Runtime.getRuntime().maxMemory() / 16, MAX_MEMTABLE_BYTES);
     return new DiskStoreOptions(
         100_000, new Durability.Sync(), Retention.standard(), 1 << 16, memTableBytes);
   }

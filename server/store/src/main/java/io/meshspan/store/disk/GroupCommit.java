@@ -3,6 +3,7 @@ package io.meshspan.store.disk;
 import io.meshspan.store.AppendOutcome;
 import io.meshspan.store.AppendOutcome.Reason;
 import io.meshspan.store.AppendOutcome.Refused;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,6 +79,9 @@ final class GroupCommit {
   }
 
   AppendOutcome append(List<Span> spans) {
+    if (!spans.isEmpty() && LogSpans.isLog(spans.get(0)) && isFlushBehind()) {
+      return new Refused(Reason.FULL); // the remaining room is for spans
+    }
     PendingBatch batch = new PendingBatch(spans, BatchWriter.bodies(spans));
     queue.add(batch);
     synchronized (this) {
@@ -140,7 +144,17 @@ final class GroupCommit {
     MemTable active = snapshot.get().active();
     return active.spans() >= (long) factor * options.memTableSpans()
         || active.heapBytes() >= factor * memTableBytes
+        || heapBytes() >= (factor + 1) * memTableBytes
         || loggedBytes >= MAX_LOG_TO_MEMTABLE_RATIO * factor * memTableBytes;
+  }
+
+  private synchronized boolean isFlushBehind() {
+    return isFull(1) || heapBytes() >= memTableBytes * 3 / 2;
+  }
+
+  /** Of all memtables: a large batch leaves the frozen one far above its limit. */
+  private long heapBytes() {
+    return snapshot.get().memTables().stream().mapToLong(MemTable::heapBytes).sum();
   }
 
   /** Freezes the active memtable if it is full and the previous one was flushed. */

@@ -3,6 +3,7 @@ package io.meshspan.store.disk;
 import io.meshspan.store.bytes.LongSet;
 import io.meshspan.store.memtable.Row;
 import io.meshspan.store.memtable.SpanRows;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.BlockCache;
@@ -30,6 +31,7 @@ final class KnownSpans {
   private final Map<TraceId, List<Span.Identity>> elsewhere = new ConcurrentHashMap<>();
   private final Map<TraceId, LongSet> idsOfLargeTraces = new HashMap<>();
   private final Map<TraceId, Integer> replaced = new HashMap<>();
+  private final Map<TraceId, Integer> records = new HashMap<>();
   private long heapBytes;
 
   KnownSpans(SpanRows rows) {
@@ -52,6 +54,9 @@ final class KnownSpans {
       if (!spans.isEmpty()) {
         elsewhere.put(id, List.copyOf(spans));
         heapBytes += spans.size() * IDENTITY_BYTES;
+        spans.stream()
+            .filter(Span.Identity::isLog)
+            .forEach(any -> records.merge(id, 1, Integer::sum));
       }
     }
   }
@@ -74,6 +79,12 @@ final class KnownSpans {
   /** The number of a trace's spans in all sources. */
   int countOf(TraceId id) {
     return rows.countOf(id) + elsewhere(id).size() - replaced.getOrDefault(id, 0);
+  }
+
+  /** The number of a trace's log records, or of its other spans. */
+  int countOf(TraceId id, boolean ofRecords) {
+    int count = records.isEmpty() ? 0 : records.getOrDefault(id, 0);
+    return ofRecords ? count : countOf(id) - count;
   }
 
   boolean contains(Span span) {
@@ -109,6 +120,9 @@ final class KnownSpans {
 
   /** Must be called before the span gets a row. */
   void onAdding(Span span) {
+    if (LogSpans.isLog(span)) {
+      records.merge(span.traceId(), 1, Integer::sum);
+    }
     LongSet ids = idsOfLargeTraces.get(span.traceId());
     if (ids != null) {
       ids.add(span.spanId().bits());

@@ -18,6 +18,7 @@ import io.meshspan.store.memtable.Row;
 import io.meshspan.store.memtable.RowScan;
 import io.meshspan.store.memtable.SpanRows;
 import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanFragment;
@@ -68,6 +69,8 @@ final class MemTable implements TraceSource {
 
   private long writtenSpans;
   private long writtenTraces;
+  private long writtenRecords;
+  private volatile long spansWithoutRecords;
   private volatile long spans;
   private volatile long newTraces;
 
@@ -106,7 +109,7 @@ final class MemTable implements TraceSource {
         if (span.fragment().isPresent()) {
           fragments.computeIfAbsent(span.traceId(), any -> new ArrayList<>()).add(span);
         } else if (!known.contains(span)) {
-          if (known.countOf(span.traceId()) < spansPerTrace) {
+          if (known.countOf(span.traceId(), LogSpans.isLog(span)) < spansPerTrace) {
             add(span);
             added++;
           } else {
@@ -122,9 +125,11 @@ final class MemTable implements TraceSource {
   }
 
   private void add(Span span, int... replacedRows) {
-    boolean isFirst = known.countOf(span.traceId()) == 0;
+    boolean isLog = LogSpans.isLog(span);
+    boolean isFirst = !isLog && known.countOf(span.traceId(), false) == 0;
     known.onAdding(span);
     rows.add(span, replacedRows);
+    writtenRecords += isLog ? 1 - replacedRows.length : 0;
     writtenSpans += 1 - replacedRows.length;
     writtenTraces += isFirst ? 1 : 0;
   }
@@ -132,6 +137,7 @@ final class MemTable implements TraceSource {
   private void publish() {
     rows.publish();
     spans = writtenSpans;
+    spansWithoutRecords = writtenSpans - writtenRecords;
     newTraces = writtenTraces;
   }
 
@@ -159,7 +165,8 @@ final class MemTable implements TraceSource {
     }
 
     FragmentMerger.Change change =
-        merger.merge(stored, fragments, spansPerTrace - known.countOf(id));
+        merger.merge(
+            stored, fragments, spansPerTrace - known.countOf(id, LogSpans.isLog(fragments.get(0))));
     long expected = writtenSpans + change.written().size() - change.replaced().size();
     for (Span span : change.written()) {
       add(span, earlierVersions(span, rowsById.getOrDefault(span.spanId(), List.of())));
@@ -185,14 +192,13 @@ final class MemTable implements TraceSource {
         .toArray();
   }
 
-  /** The number of spans that are not hidden. */
+  /** The number of spans that are not hidden, including log records. */
   long spans() {
     return spans - rows.hiddenCount();
   }
 
-  /** Whether it has no spans, not even hidden ones. */
-  boolean isEmpty() {
-    return spans == 0;
+  long spansWithoutRecords() {
+    return spansWithoutRecords - rows.hiddenCount();
   }
 
   /** Whether a trace of this memtable was in no other source when its first span arrived here. */
@@ -283,8 +289,8 @@ final class MemTable implements TraceSource {
   }
 
   /** Must be called only after the memtable is frozen. */
-  Iterable<TraceId> oldestFirst() {
-    return () -> RowScan.oldestFirst(rows);
+  List<TraceId> oldestFirst(boolean ofRecords) {
+    return RowScan.oldestFirst(rows, ofRecords);
   }
 
   List<IncomingLink> linksTo(Set<TraceId> ids) {

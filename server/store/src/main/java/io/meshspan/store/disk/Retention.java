@@ -8,7 +8,8 @@ import java.time.Duration;
  * Windows a segment's file stays until the JVM has unmapped it.
  *
  * @param age at least a minute
- * @param bytes the maximum size of all segments; above zero
+ * @param bytes the maximum size of all segments of spans; above zero. Log records get a share in
+ *     addition.
  */
 public record Retention(Duration age, long bytes) {
   public Retention {

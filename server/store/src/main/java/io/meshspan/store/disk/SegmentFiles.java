@@ -2,6 +2,8 @@ package io.meshspan.store.disk;
 
 import io.meshspan.log.FileOutput;
 import io.meshspan.store.disk.Recovery.Skipped;
+import io.meshspan.store.model.LogSpans;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.DamagedSegmentException;
 import io.meshspan.store.segment.Segment;
@@ -60,22 +62,43 @@ final class SegmentFiles {
     return all;
   }
 
-  /** Flushes a memtable to a new segment and syncs it. */
-  Segment write(MemTable memTable) throws IOException {
-    return write(
-        files.hour(clock.instant()),
-        writer -> {
-          for (TraceId trace : memTable.oldestFirst()) {
-            writer.add(trace, memTable.spansOf(trace));
-          }
-          return new SegmentLineage(memTable.newTraces(), 0, List.of(), memTable.revisedTraces());
-        });
+  /**
+   * Flushes a memtable to a segment of spans and one of log records, and syncs them. Writes no
+   * empty segment, and none if it throws.
+   */
+  List<Segment> write(MemTable memTable) throws IOException {
+    List<Segment> written = new ArrayList<>();
+    try {
+      for (boolean ofRecords : List.of(false, true)) {
+        List<TraceId> traces = memTable.oldestFirst(ofRecords);
+        Content content =
+            writer -> {
+              for (TraceId id : traces) {
+                List<Span> all = memTable.spansOf(id);
+                writer.add(
+                    id,
+                    ofRecords
+                        ? all.stream().filter(LogSpans::isLog).toList()
+                        : LogSpans.without(all));
+              }
+              long newTraces = ofRecords ? 0 : memTable.newTraces();
+              return new SegmentLineage(newTraces, 0, List.of(), memTable.revisedTraces());
+            };
+        if (!traces.isEmpty()) {
+          written.add(write(files.hour(clock.instant()), ofRecords, content));
+        }
+      }
+      return written;
+    } catch (IOException | RuntimeException | Error e) {
+      written.forEach(this::delete);
+      throw e;
+    }
   }
 
   /** Writes a segment to the directory of an hour. */
-  Segment write(Path hour, Content content) throws IOException {
+  Segment write(Path hour, boolean ofRecords, Content content) throws IOException {
     long number = lastNumber.incrementAndGet();
-    Path path = files.newSegment(hour, number);
+    Path path = files.newSegment(hour, number, ofRecords);
     Path unfinished = StoreFiles.unfinished(path);
     try {
       try (FileOutput output = disk.create(unfinished);

@@ -23,13 +23,15 @@ import java.util.stream.Stream;
  * @param frozen memtables that are being written as segments; at most one
  * @param segments by hour and number, which is the order in which they expire
  * @param spansDropped the number of spans in expired segments, since the store was opened
+ * @param recordsDropped the same for log records
  */
 record Snapshot(
     MemTable active,
     List<MemTable> frozen,
     List<Segment> segments,
     SegmentOverlaps overlaps,
-    long spansDropped) {
+    long spansDropped,
+    long recordsDropped) {
   Snapshot {
     frozen = List.copyOf(frozen);
     segments = segments.stream().sorted(Comparator.comparing(Segment::path)).toList();
@@ -37,7 +39,7 @@ record Snapshot(
 
   /** The sources of a store that was just opened. */
   static Snapshot of(MemTable empty, List<Segment> segments, SegmentOverlaps overlaps) {
-    return new Snapshot(empty, List.of(), segments, overlaps, 0)
+    return new Snapshot(empty, List.of(), segments, overlaps, 0, 0)
         .hidingReplaced(revisedTraces(segments));
   }
 
@@ -58,19 +60,22 @@ record Snapshot(
   }
 
   Snapshot freeze(MemTable next) {
-    return new Snapshot(next, List.of(active), segments, overlaps, spansDropped);
+    return new Snapshot(next, List.of(active), segments, overlaps, spansDropped, recordsDropped);
   }
 
-  /** Returns the snapshot in which one segment, or none, replaces the frozen memtable. */
+  /** Returns the snapshot in which these segments replace the frozen memtable. */
   Snapshot flushed(List<Segment> written) {
     List<Segment> all = new ArrayList<>(segments);
     all.addAll(written);
     List<TraceId> continued = frozen.get(0).continuedTraces();
     List<Segment> overlapping =
         segments.stream().filter(each -> each.hasAny(continued.stream())).toList();
-    SegmentOverlaps next =
-        written.isEmpty() ? overlaps : overlaps.with(written.get(0), overlapping);
-    return new Snapshot(active, List.of(), all, next, spansDropped)
+    SegmentOverlaps next = overlaps;
+    for (Segment segment : written) {
+      Stream<Segment> sibling = written.stream().filter(each -> each.number() < segment.number());
+      next = next.with(segment, Stream.concat(overlapping.stream(), sibling).toList());
+    }
+    return new Snapshot(active, List.of(), all, next, spansDropped, recordsDropped)
         .hidingReplaced(frozen.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
@@ -81,19 +86,30 @@ record Snapshot(
     if (replacements.isEmpty()) {
       // A span's new version may expire before the old one.
       return new Snapshot(
-              active, frozen, all, overlaps.without(replaced), spansDropped + spans(replaced))
+              active,
+              frozen,
+              all,
+              overlaps.without(replaced),
+              spansDropped + count(replaced, false),
+              recordsDropped + count(replaced, true))
           .hidingReplaced(revisedTraces(replaced));
     }
     SegmentOverlaps next = overlaps.merged(replaced, replacements.get(0), all);
     all.addAll(replacements);
-    return new Snapshot(active, frozen, all, next, spansDropped)
+    return new Snapshot(active, frozen, all, next, spansDropped, recordsDropped)
         .hidingReplaced(replaced.stream().flatMap(each -> each.tracesWithHiddenSpans().stream()));
   }
 
   /** Records what a segment overlaps, unless it has been removed. */
   Snapshot withOverlaps(Segment segment, List<Segment> overlapping) {
     return segments.contains(segment)
-        ? new Snapshot(active, frozen, segments, overlaps.with(segment, overlapping), spansDropped)
+        ? new Snapshot(
+            active,
+            frozen,
+            segments,
+            overlaps.with(segment, overlapping),
+            spansDropped,
+            recordsDropped)
         : this;
   }
 
@@ -137,12 +153,22 @@ record Snapshot(
     return all;
   }
 
+  /** The number of spans, without log records. */
   long spans() {
-    return memTables().stream().mapToLong(MemTable::spans).sum() + spans(segments);
+    return memTables().stream().mapToLong(MemTable::spansWithoutRecords).sum()
+        + count(segments, false);
   }
 
-  private static long spans(List<Segment> segments) {
-    return segments.stream().mapToLong(Segment::spans).sum();
+  long records() {
+    return memTables().stream().mapToLong(each -> each.spans() - each.spansWithoutRecords()).sum()
+        + count(segments, true);
+  }
+
+  private static long count(List<Segment> segments, boolean ofRecords) {
+    return segments.stream()
+        .filter(each -> StoreFiles.isOfRecords(each.path()) == ofRecords)
+        .mapToLong(Segment::spans)
+        .sum();
   }
 
   long traces() {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class StoreFiles {
   private static final String LOG = ".log";
   private static final String SEGMENT = ".segment";
+  private static final String RECORDS = ".records";
   private static final String UNFINISHED = ".tmp";
   private static final DateTimeFormatter HOUR =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT)
@@ -52,17 +53,24 @@ final class StoreFiles {
   }
 
   /** The path of a new segment; creates its directory. */
-  Path newSegment(Path hour, long number) throws IOException {
+  Path newSegment(Path hour, long number, boolean ofRecords) throws IOException {
     if (!Files.isDirectory(hour)) {
       Files.createDirectories(hour);
       syncNames();
     }
-    return hour.resolve(name(number) + SEGMENT);
+    return hour.resolve(name(number) + (ofRecords ? RECORDS : SEGMENT));
+  }
+
+  /** Whether a segment has log records instead of spans. */
+  static boolean isOfRecords(Path segment) {
+    return segment.toString().endsWith(RECORDS);
   }
 
   /** All segments, by hour and number. */
   List<Path> segments() throws IOException {
-    return inHours().stream().filter(file -> file.toString().endsWith(SEGMENT)).toList();
+    return inHours().stream()
+        .filter(file -> file.toString().endsWith(SEGMENT) || isOfRecords(file))
+        .toList();
   }
 
   /** The end of the hour in which the spans of a segment arrived. */

@@ -1,6 +1,7 @@
 package io.meshspan.store.disk;
 
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
@@ -44,15 +45,26 @@ final class TraceParts {
 
   /** The latest version of each span in these sources, in the order of their start. */
   static List<Span> join(Collection<? extends TraceSource> sources, TraceId id) {
-    return join(sources, id, new BlockCache());
+    return join(sources, id, new BlockCache(), Long.MAX_VALUE);
   }
 
-  /** Like {@link #join(Collection, TraceId)}, with a cache for callers that read many traces. */
-  static List<Span> join(Collection<? extends TraceSource> sources, TraceId id, BlockCache cache) {
+  /**
+   * Like {@link #join(Collection, TraceId)}, with a cache for callers that read many traces.
+   *
+   * @throws IllegalStateException if the spans take more heap than this
+   */
+  static List<Span> join(
+      Collection<? extends TraceSource> sources, TraceId id, BlockCache cache, long maxBytes) {
     List<Span> spans = new ArrayList<>();
     int found = 0;
+    long bytes = 0;
     for (TraceSource source : sources) {
-      found += spans.addAll(source.spansOf(id, cache)) ? 1 : 0;
+      List<Span> part = source.spansOf(id, cache);
+      found += spans.addAll(part) ? 1 : 0;
+      bytes += part.stream().mapToLong(SpanHeapUsage::ofOwn).sum();
+      if (bytes > maxBytes) {
+        throw new IllegalStateException("trace " + id + " is too large for the heap; raise -Xmx");
+      }
     }
     if (found > 1) {
       SpanVersions.removeReplaced(spans);

@@ -7,7 +7,8 @@
  * <ol>
  *   <li>It is written to the log and synced, together with all other waiting batches.
  *   <li>It is added to the active memtable, where queries find it, and acknowledged.
- *   <li>A full memtable is frozen and written as a segment. Then its logs are deleted.
+ *   <li>A full memtable is frozen and written as a segment, and its log records as another. Then
+ *       its logs are deleted.
  *   <li>Sixteen segments of the same hour and level are merged into one of the next level. It names
  *       the segments that it replaces, so that recovery can delete them after a crash. Fewer are
  *       merged once their hour is long past.
@@ -30,6 +31,8 @@
  *   <li>{@code uuuu-MM-ddTHH/NNNNNNNNNNNNNNNNNNNN.segment}: see {@link io.meshspan.store.segment}.
  *       The directory is the hour (UTC) in which the spans arrived. A segment is written as {@code
  *       .tmp}, synced and renamed.
+ *   <li>{@code .records} instead of {@code .segment}: a segment of log records. These are merged
+ *       and deleted apart from the others, so that records never displace spans.
  *   <li>{@code .overlaps}, {@code .calls}, {@code .counts}, {@code .times} instead of {@code
  *       .segment}: its sidecars, see below.
  *   <li>{@code .deleted} after any of these names: an empty marker for a deleted file that the

@@ -15,8 +15,10 @@ import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.FragmentMerger;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Span.Identity;
+import io.meshspan.store.model.SpanHeapUsage;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
@@ -34,8 +36,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * An in-memory store. When it is full, it evicts the least recently written traces. Writes are
- * serialized and publish immutable trace states, so readers take no lock.
+ * An in-memory store. When it is full, it evicts the least recently written traces. Log records
+ * have their own limits, and evict only each other. Writes are serialized and publish immutable
+ * trace states, so readers take no lock.
  */
 public final class MemoryStore implements SpanStore {
   private final StoreLimits limits;
@@ -46,21 +49,56 @@ public final class MemoryStore implements SpanStore {
   private final LinkIndex links = new LinkIndex();
   private final OperationIndex operations = new OperationIndex();
 
-  // Guarded by this. In eviction order: the least recently written trace is first.
-  private final LinkedHashMap<TraceId, Set<Identity>> identities = new LinkedHashMap<>();
-  private final SharedHeapUsage shared = new SharedHeapUsage();
+  // Guarded by this.
+  private final Quota spans;
+  private final Quota records;
   private boolean closed;
-  private long heapBytes;
   private volatile StoreCounts counts = new StoreCounts(0, 0, 0);
 
   public MemoryStore(StoreLimits limits) {
     this.limits = limits;
+    spans = new Quota(limits.spans(), limits.bytes());
+    records = new Quota(LogSpans.shareOf(limits.spans()), LogSpans.shareOf(limits.bytes()));
+  }
+
+  /** The limits and the usage of either spans or log records. */
+  private static final class Quota {
+    /** In eviction order: the least recently written trace is first. */
+    final LinkedHashMap<TraceId, Set<Identity>> identities = new LinkedHashMap<>();
+
+    final SharedHeapUsage shared = new SharedHeapUsage();
+    final long maxCount;
+    final long maxBytes;
+    long count;
+    long bytes;
+    long dropped;
+
+    Quota(long maxCount, long maxBytes) {
+      this.maxCount = maxCount;
+      this.maxBytes = maxBytes;
+    }
+
+    /** Marks a trace as the most recently written and returns the identities of its spans. */
+    Set<Identity> touch(TraceId id) {
+      Set<Identity> known = identities.remove(id);
+      identities.put(id, known == null ? new HashSet<>() : known);
+      return identities.get(id);
+    }
+  }
+
+  private record Part(TraceId id, Quota quota) {}
+
+  private Quota quotaOf(Span span) {
+    return LogSpans.isLog(span) ? records : spans;
   }
 
   @Override
   public AppendOutcome append(List<Span> batch) {
-    Map<TraceId, List<Span>> byTrace =
-        batch.stream().collect(groupingBy(Span::traceId, LinkedHashMap::new, toList()));
+    Map<Part, List<Span>> parts =
+        batch.stream()
+            .collect(
+                groupingBy(
+                    span -> new Part(span.traceId(), quotaOf(span)), LinkedHashMap::new, toList()));
     synchronized (this) {
       if (closed) {
         return new AppendOutcome.Refused(AppendOutcome.Reason.CLOSED);
@@ -68,10 +106,15 @@ public final class MemoryStore implements SpanStore {
       int added = 0;
       int rejected = 0;
       FragmentMerger merger = new FragmentMerger();
-      for (Map.Entry<TraceId, List<Span>> entry : byTrace.entrySet()) {
-        Set<Identity> known = touch(entry.getKey());
-        StoredTrace before = byId.get(entry.getKey());
-        List<Span> stored = before == null ? List.of() : before.trace().spans();
+      for (Part part : parts.keySet()) {
+        if (part.quota.identities.containsKey(part.id)) {
+          part.quota.touch(part.id); // so that the batch's earlier traces do not evict it
+        }
+      }
+      for (Map.Entry<Part, List<Span>> entry : parts.entrySet()) {
+        Part part = entry.getKey();
+        Set<Identity> known = part.quota.touch(part.id);
+        List<Span> stored = stored(part);
         int capacityLeft = limits.spansPerTrace() - stored.size();
         List<Span> accepted = new ArrayList<>();
         List<Span> fragments = new ArrayList<>(0);
@@ -97,62 +140,63 @@ public final class MemoryStore implements SpanStore {
           accepted.addAll(change.written());
           change.written().forEach(span -> known.add(span.identity()));
         }
-        publish(entry.getKey(), before, accepted, replaced);
+        publish(part, accepted, replaced);
+        evict(part.quota); // after each trace: a large batch must not exceed the limits either
       }
-      evict();
+      counts =
+          new StoreCounts(
+              spans.count, spans.identities.size(), spans.dropped, records.count, records.dropped);
       return AppendOutcome.Stored.of(merger, batch.size(), added, rejected);
     }
   }
 
-  /** Marks a trace as the most recently written and returns the identities of its spans. */
-  private Set<Identity> touch(TraceId id) {
-    Set<Identity> known = identities.remove(id);
-    identities.put(id, known == null ? new HashSet<>() : known);
-    return identities.get(id);
+  private List<Span> stored(Part part) {
+    List<Span> all = trace(part.id).map(Trace::spans).orElse(List.of());
+    return part.quota == spans
+        ? LogSpans.without(all)
+        : all.stream().filter(LogSpans::isLog).toList();
   }
 
-  private void publish(TraceId id, StoredTrace before, List<Span> added, List<Span> replaced) {
-    if (added.isEmpty()) {
+  private void publish(Part part, List<Span> added, List<Span> removed) {
+    if (added.isEmpty() && removed.isEmpty()) {
       return;
     }
-    StoredTrace after = before == null ? StoredTrace.of(id, added) : before.with(added, replaced);
-    TracePosition position = after.position();
-    byId.put(id, after);
-    newestFirst.put(position, after);
-    added.forEach(links::add);
-    added.forEach(operations::add);
+    StoredTrace before = byId.get(part.id);
+    StoredTrace after =
+        before == null ? StoredTrace.of(part.id, added) : before.with(added, removed);
+    if (after == null) {
+      byId.remove(part.id);
+    } else {
+      byId.put(part.id, after);
+      newestFirst.put(after.position(), after);
+    }
     // The old position is removed last: a concurrent search may see a trace twice, but never misses
     // it.
-    if (before != null && !before.position().equals(position)) {
+    if (before != null && (after == null || !before.position().equals(after.position()))) {
       newestFirst.remove(before.position());
     }
-    heapBytes += after.heapBytes() - (before == null ? 0 : before.heapBytes());
+    Quota quota = part.quota;
     for (Span span : added) {
-      heapBytes += shared.add(span);
+      links.add(span);
+      operations.add(span);
+      quota.bytes += SpanHeapUsage.ofOwn(span) + quota.shared.add(span);
     }
-    replaced.forEach(this::unindex);
-    long spans = counts.spans() + added.size() - replaced.size();
-    counts = new StoreCounts(spans, byId.size(), counts.spansDropped());
+    for (Span span : removed) {
+      links.remove(span);
+      operations.remove(span);
+      quota.bytes -= SpanHeapUsage.ofOwn(span) + quota.shared.remove(span);
+    }
+    quota.count += added.size() - removed.size();
   }
 
-  private void unindex(Span span) {
-    links.remove(span);
-    operations.remove(span);
-    heapBytes -= shared.remove(span);
-  }
-
-  private void evict() {
-    while (counts.spans() > limits.spans() || (heapBytes > limits.bytes() && counts.spans() > 0)) {
-      TraceId oldest = identities.keySet().iterator().next();
-      identities.remove(oldest);
-      StoredTrace dropped = byId.remove(oldest);
-      newestFirst.remove(dropped.position());
-      List<Span> spans = dropped.trace().spans();
-      spans.forEach(this::unindex);
-      heapBytes -= dropped.heapBytes();
-      counts =
-          new StoreCounts(
-              counts.spans() - spans.size(), byId.size(), counts.spansDropped() + spans.size());
+  private void evict(Quota quota) {
+    while (quota.count > quota.maxCount
+        || quota.bytes + quota.identities.size() * StoredTrace.OVERHEAD_BYTES > quota.maxBytes) {
+      Part oldest = new Part(quota.identities.keySet().iterator().next(), quota);
+      quota.identities.remove(oldest.id);
+      List<Span> dropped = stored(oldest);
+      publish(oldest, List.of(), dropped);
+      quota.dropped += dropped.size();
     }
   }
 

@@ -3,46 +3,42 @@ package io.meshspan.store.memory;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.model.Span;
-import io.meshspan.store.model.SpanHeapUsage;
-import io.meshspan.store.model.SpanVersions;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /** An immutable version of a trace. Each batch creates a new one. */
 final class StoredTrace {
-  private static final long TRACE_OVERHEAD_BYTES = 400;
+  static final long OVERHEAD_BYTES = 400;
 
   private final Trace trace;
   private final long latestStart;
-  private final long heapBytes;
 
-  private StoredTrace(TraceId id, List<Span> spans, long heapBytes) {
+  private StoredTrace(TraceId id, List<Span> spans) {
     spans.sort(Trace.BY_START);
     this.trace = new Trace(id, spans);
     this.latestStart = spans.get(spans.size() - 1).startEpochNanos();
-    this.heapBytes = heapBytes;
   }
 
   static StoredTrace of(TraceId id, List<Span> spans) {
-    return new StoredTrace(id, new ArrayList<>(spans), TRACE_OVERHEAD_BYTES + heapBytes(spans));
+    return new StoredTrace(id, new ArrayList<>(spans));
   }
 
-  StoredTrace with(List<Span> added, List<Span> replaced) {
+  /** Returns null if no span is left. */
+  StoredTrace with(List<Span> added, List<Span> removed) {
     List<Span> all = new ArrayList<>(trace.spans().size() + added.size());
     all.addAll(trace.spans());
     all.addAll(added);
-    if (!replaced.isEmpty()) {
-      SpanVersions.removeReplaced(all);
+    if (!removed.isEmpty()) {
+      Set<Span> instances = Collections.newSetFromMap(new IdentityHashMap<>(removed.size()));
+      instances.addAll(removed);
+      all.removeIf(instances::contains);
     }
-    return new StoredTrace(trace.id(), all, heapBytes + heapBytes(added) - heapBytes(replaced));
-  }
-
-  private static long heapBytes(List<Span> spans) {
-    return spans.stream()
-        .mapToLong(span -> SpanHeapUsage.of(span) - SpanHeapUsage.ofShared(span))
-        .sum();
+    return all.isEmpty() ? null : new StoredTrace(trace.id(), all);
   }
 
   Trace trace() {
@@ -51,11 +47,6 @@ final class StoredTrace {
 
   TracePosition position() {
     return new TracePosition(trace.startEpochNanos(), trace.id());
-  }
-
-  /** The estimated heap usage in bytes, without resources and scopes. */
-  long heapBytes() {
-    return heapBytes;
   }
 
   boolean mayHaveSpanIn(TimeRange range) {

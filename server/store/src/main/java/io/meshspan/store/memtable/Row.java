@@ -7,6 +7,7 @@ import io.meshspan.store.SpanProjection;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import io.meshspan.store.model.Span;
@@ -182,7 +183,11 @@ public final class Row implements SpanCursor {
   }
 
   public Span.Identity identity() {
-    return new Span.Identity(spanId(), kind(), resource().service());
+    return new Span.Identity(spanId(), kind(), resource().service(), isLog());
+  }
+
+  boolean isLog() {
+    return name().equals(LogSpans.NAME);
   }
 
   @Override

@@ -6,10 +6,10 @@ import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TracePosition;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.segment.TracePart;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -54,28 +54,35 @@ public final class RowScan implements Iterator<TracePart> {
     this.shouldContinue = shouldContinue;
   }
 
-  /** All traces in the order of a segment: by start, then by descending id. */
-  public static Iterator<TraceId> oldestFirst(SpanRows rows) {
+  /**
+   * The traces with spans, or with log records, in a segment's order: by start, then by descending
+   * id.
+   */
+  public static List<TraceId> oldestFirst(SpanRows rows, boolean ofRecords) {
     Row row = rows.published();
     long[] starts =
-        IntStream.range(0, rows.traces.size()).mapToLong(trace -> startOf(trace, row)).toArray();
+        IntStream.range(0, rows.traces.size())
+            .mapToLong(trace -> startOf(trace, row, each -> each.isLog() == ofRecords))
+            .toArray();
     Comparator<Integer> order =
         Comparator.<Integer>comparingLong(trace -> starts[trace])
             .thenComparing(
                 trace -> new TracePosition(0, rows.traces.id(trace)), Comparator.reverseOrder());
-    int[] sorted =
-        IntStream.range(0, starts.length)
-            .boxed()
-            .sorted(order)
-            .mapToInt(Integer::intValue)
-            .toArray();
-    return Arrays.stream(sorted).mapToObj(rows.traces::id).iterator();
+    return IntStream.range(0, starts.length)
+        .filter(trace -> starts[trace] >= 0)
+        .boxed()
+        .sorted(order)
+        .map(rows.traces::id)
+        .toList();
   }
 
-  private static long startOf(int trace, Row row) {
-    long start = Long.MAX_VALUE;
+  /** Returns -1 if no row is included. */
+  private static long startOf(int trace, Row row, Predicate<Row> isIncluded) {
+    long start = -1;
     for (int each : row.rowsOf(trace)) {
-      start = Math.min(start, row.at(each).startEpochNanos());
+      if (isIncluded.test(row.at(each)) && (start < 0 || row.startEpochNanos() < start)) {
+        start = row.startEpochNanos();
+      }
     }
     return start;
   }
@@ -108,7 +115,7 @@ public final class RowScan implements Iterator<TracePart> {
         seenTraces.set(trace);
         TraceId id = row.traceId();
         if (hasRow(row.rowsOf(trace), relative::mayMatch) || isElsewhere.test(id)) {
-          candidates.add(new TracePosition(startOf(trace, row), id));
+          candidates.add(new TracePosition(startOf(trace, row, any -> true), id));
         }
       }
     }

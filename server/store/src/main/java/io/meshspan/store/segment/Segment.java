@@ -11,6 +11,7 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.bytes.ByteReader;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -374,7 +375,12 @@ public final class Segment implements TraceSource {
         id,
         cache,
         (span, shape) ->
-            to.accept(new Span.Identity(span, shape.kind(), shape.resource().service())));
+            to.accept(
+                new Span.Identity(
+                    span,
+                    shape.kind(),
+                    shape.resource().service(),
+                    shape.name().equals(LogSpans.NAME))));
   }
 
   @Override

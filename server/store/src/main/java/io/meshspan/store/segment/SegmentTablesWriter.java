@@ -24,6 +24,9 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   /** An attribute value that occurs in this many blocks moves to the shared string table. */
   private static final int MIN_BLOCKS_TO_SHARE = 3;
 
+  /** The table is written and read in one piece, so it must stay near the size of a block. */
+  private static final long MAX_SHARED_HEAP_BYTES = 2 * SegmentWriter.MAX_BLOCK_HEAP_BYTES;
+
   private static final int CANDIDATE_BITS = 16;
   private static final int MAX_CANDIDATE_CHARACTERS = 1 << 22;
 
@@ -62,6 +65,9 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   int sharedValue(String text) {
     if (strings.has(text)) {
       return string(text) + 1;
+    }
+    if (strings.heapBytes() > MAX_SHARED_HEAP_BYTES) {
+      return 0;
     }
     if (candidateCharacters > MAX_CANDIDATE_CHARACTERS) {
       Arrays.fill(blockCounts, (byte) 0);

@@ -11,7 +11,10 @@ import java.util.List;
 /** Writes a segment; the package documentation specifies the format. Not thread-safe. */
 public final class SegmentWriter implements AutoCloseable {
   static final int ROWS_PER_BLOCK = 2_048;
-  private static final long MAX_BLOCK_HEAP_BYTES = 8L << 20;
+
+  /** Writing a block takes about six copies of it, and a merge holds one of each input. */
+  static final long MAX_BLOCK_HEAP_BYTES =
+      Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 128);
 
   /**
    * Traces up to this size start a new block rather than being split: a split trace makes every

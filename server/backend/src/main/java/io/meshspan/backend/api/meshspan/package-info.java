@@ -84,6 +84,7 @@
  *    "spansReceived":120,"spansRefused":{"trace id is zero":1},"spansHeld":118,"tracesHeld":9,"spansDropped":0,
  *    "disk":{"bytes":734003200,"trouble":"…: No space left on device"?}?}
  *   Since the start: spansReceived, with repeated spans; spansRefused; spansDropped, to free space or for their age.
+ *   logRecordsHeld and logRecordsDropped count log records, which are neither spans nor traces here.
  *   disk: only with a data directory. bytes include logs and archived traces. trouble: a disk error, as in /health/ready.
  *   "clickHouse":{"urls":["http://ch-1:8123"],"database":"meshspan","bytes":734003200,"trouble":"…"?} replaces disk with --store.
  * }</pre>

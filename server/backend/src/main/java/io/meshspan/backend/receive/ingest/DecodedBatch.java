@@ -1,6 +1,7 @@
 package io.meshspan.backend.receive.ingest;
 
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanHeapUsage;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -14,6 +15,15 @@ import java.util.function.Supplier;
 public final class DecodedBatch {
   private static final int MAX_WARNINGS = 5;
 
+  /** Small beside any heap, and large enough that checks cost nothing. */
+  private static final long CHECK_INTERVAL_BYTES = 1 << 19;
+
+  /** What storing a span takes beside the copies of its content. */
+  private static final long INDEX_BYTES = 256;
+
+  /** The log and the memtable each copy the content, which is at most a message. */
+  private static final long COPIES = 2;
+
   private final List<Span> spans = new ArrayList<>();
   private final Map<RejectReason, Long> rejected = new EnumMap<>(RejectReason.class);
   private final Map<String, Map<RejectReason, Long>> rejectedByService = new HashMap<>();
@@ -21,15 +31,20 @@ public final class DecodedBatch {
   private final Map<String, JsonInput.Place> warnings = new LinkedHashMap<>();
 
   private final String items;
+  private final ReceiveLimits limits;
   private long filtered;
+  private long heapBytes;
+  private long nextCheck;
+  private boolean isOutOfRoom;
 
-  public DecodedBatch() {
-    this("spans");
+  public DecodedBatch(ReceiveLimits limits) {
+    this("spans", limits);
   }
 
   /** Creates a batch of other items than spans, with their name for the client. */
-  public DecodedBatch(String items) {
+  public DecodedBatch(String items, ReceiveLimits limits) {
     this.items = items;
+    this.limits = limits;
   }
 
   /** Counts a valid item that is not meant to be kept. The client is not told. */
@@ -41,8 +56,29 @@ public final class DecodedBatch {
     return filtered;
   }
 
+  /** Adds a span. If the heap is full, it discards all, and {@link #checkRoom} throws. */
   public void add(Span span) {
-    spans.add(span);
+    heapBytes += SpanHeapUsage.ofOwn(span);
+    if (!isOutOfRoom && heapBytes >= nextCheck) {
+      nextCheck = heapBytes + CHECK_INTERVAL_BYTES;
+      long toStore =
+          spans.size() * INDEX_BYTES + COPIES * Math.min(heapBytes, limits.messageBytes());
+      isOutOfRoom = !limits.hasRoom().test(toStore);
+    }
+    if (isOutOfRoom) {
+      spans.clear();
+    } else {
+      spans.add(span);
+    }
+  }
+
+  /** Must be called before the spans are used. */
+  public void checkRoom() throws RejectedMessageException {
+    if (isOutOfRoom) {
+      throw new RejectedMessageException(
+          RejectedMessageException.Kind.NO_ROOM,
+          "the backend's heap is full: send this batch again later; if that fails too, send smaller batches or raise -Xmx");
+    }
   }
 
   public void reject(RejectReason reason, long count) {

@@ -56,6 +56,7 @@ public final class Ingest implements MessageSink {
   }
 
   private DecodedBatch append(DecodedBatch batch) throws RejectedMessageException {
+    batch.checkRoom();
     batch.spans().replaceAll(normalizer);
     AppendOutcome outcome = store.append(batch.spans());
     if (outcome instanceof AppendOutcome.Refused refused) {

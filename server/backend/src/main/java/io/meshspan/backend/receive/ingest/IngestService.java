@@ -68,7 +68,8 @@ public final class IngestService implements HttpService {
               .sorted()
               .collect(Collectors.joining(" or ", "Content-Type must be ", ".")));
     }
-    Reservation reservation = budget.open();
+    Reservation reservation =
+        ingest instanceof Ingest ? budget.open() : budget.openForOtherSignal();
     return HttpResponse.of(
         RequestBody.read(request, reservation, codec.get().prefixBytes())
             .thenApplyAsync(

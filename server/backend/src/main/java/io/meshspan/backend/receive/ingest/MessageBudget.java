@@ -9,23 +9,33 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
  */
 public final class MessageBudget {
   private final int maxMessageBytes;
+  private final long onlyForSpans;
   private long freeBytes;
 
   public MessageBudget(ReceiveLimits limits) {
     this.maxMessageBytes = limits.messageBytes();
     this.freeBytes = limits.inFlightBytes();
+    this.onlyForSpans = freeBytes - maxMessageBytes;
   }
 
   /** Starts an empty reservation. */
   public Reservation open() {
-    return new Reservation();
+    return new Reservation(0);
+  }
+
+  /** Starts an empty reservation for logs or metrics, which leaves room for spans. */
+  Reservation openForOtherSignal() {
+    return new Reservation(onlyForSpans);
   }
 
   /** The bytes reserved for one message: the larger of its received and its decompressed size. */
   public final class Reservation implements AutoCloseable {
+    private final long keptFree;
     private long reserved;
 
-    private Reservation() {}
+    private Reservation(long keptFree) {
+      this.keptFree = keptFree;
+    }
 
     int maxBytes() {
       return maxMessageBytes;
@@ -38,7 +48,7 @@ public final class MessageBudget {
     public void growTo(long bytes) throws RejectedMessageException {
       synchronized (MessageBudget.this) {
         long more = Math.max(0, Math.min(bytes, maxMessageBytes) - reserved);
-        if (more > freeBytes) {
+        if (more > Math.max(0, freeBytes - keptFree)) {
           close();
           throw new RejectedMessageException(
               Kind.NO_ROOM, "too many batches arrive at once: send this one again later");

@@ -1,5 +1,7 @@
 package io.meshspan.backend.receive.ingest;
 
+import java.util.function.LongPredicate;
+
 /**
  * Limits of the receivers.
  *
@@ -7,8 +9,10 @@ package io.meshspan.backend.receive.ingest;
  * @param spanBytes of a span in protobuf
  * @param inFlightBytes of all messages that are being received, decoded or stored; clients retry
  *     the others later
+ * @param hasRoom whether the heap has room for so many more bytes
  */
-public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes) {
+public record ReceiveLimits(
+    int messageBytes, int spanBytes, long inFlightBytes, LongPredicate hasRoom) {
   /** As OTLP recommends. */
   public static final int DEFAULT_MESSAGE_BYTES = 64 << 20;
 
@@ -20,6 +24,8 @@ public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes)
   /** Leaves room for other messages beside the largest one. */
   private static final int HEAP_PER_MESSAGE_BYTE = 15;
 
+  private static final LongPredicate ALWAYS = bytes -> true;
+
   public ReceiveLimits {
     if (messageBytes < 1 || spanBytes < 1) {
       throw new IllegalArgumentException("the limits of receivers must be at least 1");
@@ -27,6 +33,15 @@ public record ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes)
     if (messageBytes > Math.min(MAX_MESSAGE_BYTES, inFlightBytes)) {
       throw new IllegalArgumentException("messageBytes must not exceed inFlightBytes or 1 GiB");
     }
+  }
+
+  /** Creates limits that do not depend on the heap's usage. */
+  public ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes) {
+    this(messageBytes, spanBytes, inFlightBytes, ALWAYS);
+  }
+
+  public ReceiveLimits guardedBy(HeapGuard heap) {
+    return new ReceiveLimits(messageBytes, spanBytes, inFlightBytes, heap::hasRoom);
   }
 
   /** The default limits for this JVM's heap. */

@@ -109,7 +109,7 @@ public final class JaegerThriftDecoder {
       if (!call.name.equals("emitBatch")) {
         throw new TException("not emitBatch");
       }
-      DecodedBatch[] batch = {new DecodedBatch()};
+      DecodedBatch[] batch = {new DecodedBatch(limits)};
       struct(
           field -> {
             if (field.id == 1 && field.type == TType.STRUCT) {
@@ -122,7 +122,7 @@ public final class JaegerThriftDecoder {
     }
 
     DecodedBatch batch() throws TException {
-      DecodedBatch batch = new DecodedBatch();
+      DecodedBatch batch = new DecodedBatch(limits);
       List<Resource> resource = new ArrayList<>(1);
       struct(
           field -> {

@@ -1,6 +1,7 @@
 package io.meshspan.backend.receive.logs;
 
 import io.meshspan.backend.receive.ingest.DecodedBatch;
+import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.model.runtime.MessageText;
@@ -31,7 +32,7 @@ public final class LogBatch {
   /** Error counts belong to no trace. They share this id, "meshspan" and "logcount" in ASCII. */
   private static final TraceId NO_TRACE = new TraceId(0x6d6573687370616eL, 0x6c6f67636f756e74L);
 
-  private final DecodedBatch decoded = new DecodedBatch("log records");
+  private final DecodedBatch decoded;
   private final Map<ErrorKey, ErrorCount> errors = new LinkedHashMap<>();
   private final Map<Long, Long> repetitions = new HashMap<>();
   private final long receivedAt;
@@ -49,7 +50,8 @@ public final class LogBatch {
     }
   }
 
-  public LogBatch(Instant receivedAt) {
+  public LogBatch(Instant receivedAt, ReceiveLimits limits) {
+    this.decoded = new DecodedBatch("log records", limits);
     this.receivedAt = ChronoUnit.NANOS.between(Instant.EPOCH, receivedAt);
   }
 
@@ -81,7 +83,12 @@ public final class LogBatch {
       SpanId id = id(hash + repetitions.merge(hash, 1L, Long::sum));
       decoded.add(
           LogSpans.record(
-              log.trace().orElseThrow(), id, log.span(), log.toEvent(), log.resource()));
+              log.trace().orElseThrow(),
+              id,
+              log.span(),
+              log.toEvent(),
+              log.resource(),
+              log.flags()));
     }
   }
 

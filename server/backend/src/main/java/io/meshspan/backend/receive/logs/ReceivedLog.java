@@ -24,6 +24,7 @@ public record ReceivedLog(
     String logger,
     long epochNanos,
     LogSeverity severity,
+    String eventName,
     String body,
     List<Attribute> attributes,
     Optional<TraceId> trace,
@@ -35,12 +36,11 @@ public record ReceivedLog(
   private static final int MAX_STACK_CHARS = 16_000;
   private static final String CAUSED_BY = "\nCaused by: ";
 
-  /** Whether it is an exception, or a warning or worse, of a sampled trace. */
+  /** Whether it is an exception, or a warning or worse, of a trace that may be sampled. */
   boolean isKept() {
-    // SDKs always set the flags. A Collector that parses log files often knows only the ids.
     return trace.isPresent()
         && (severity.isAtLeast(LogSeverity.WARN) || isException())
-        && ((flags & 1) != 0 || (flags == 0 && resource.text("telemetry.sdk.name").isEmpty()));
+        && ((flags & 1) != 0 || flags == 0);
   }
 
   private boolean isException() {
@@ -48,17 +48,18 @@ public record ReceivedLog(
         || !text(AttributeNames.EXCEPTION_MESSAGE).isEmpty();
   }
 
-  /** The body and the root exception. */
+  /** The body or else the event's name, and the root exception. */
   MessageText withRootException() {
+    String message = body.isEmpty() ? eventName : body;
     String stack = text(AttributeNames.EXCEPTION_STACKTRACE);
     int cause = stack.lastIndexOf(CAUSED_BY);
     if (cause < 0) {
       return new MessageText(
-          body, text(AttributeNames.EXCEPTION_TYPE), text(AttributeNames.EXCEPTION_MESSAGE));
+          message, text(AttributeNames.EXCEPTION_TYPE), text(AttributeNames.EXCEPTION_MESSAGE));
     }
     String[] line =
         stack.substring(cause + CAUSED_BY.length()).lines().findFirst().orElse("").split(":? ", 2);
-    return new MessageText(body, line[0], line.length > 1 ? line[1] : "");
+    return new MessageText(message, line[0], line.length > 1 ? line[1] : "");
   }
 
   private String text(String key) {
@@ -70,6 +71,9 @@ public record ReceivedLog(
     kept.add(Attribute.of(LogSpans.SEVERITY, severity.name()));
     if (!body.isEmpty()) {
       kept.add(Attribute.of(LogSpans.MESSAGE, Texts.shortened(body, MAX_MESSAGE_CHARS)));
+    }
+    if (!eventName.isEmpty()) {
+      kept.add(Attribute.of("log.event_name", Texts.shortened(eventName, MAX_VALUE_CHARS)));
     }
     if (!logger.isEmpty()) {
       kept.add(Attribute.of("log.logger", Texts.shortened(logger, MAX_VALUE_CHARS)));

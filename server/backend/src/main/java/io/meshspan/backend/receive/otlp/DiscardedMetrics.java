@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonObject;
+import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
@@ -90,7 +91,7 @@ public final class DiscardedMetrics implements SignalDecoder {
     if (points > 0 && total.getAndAdd(points) == 0) {
       LOG.warn("An application sends OTLP metrics. {}.", RejectReason.METRICS.text());
     }
-    DecodedBatch batch = new DecodedBatch("data points");
+    DecodedBatch batch = new DecodedBatch("data points", ReceiveLimits.standard());
     batch.reject(RejectReason.METRICS, points);
     return batch;
   }

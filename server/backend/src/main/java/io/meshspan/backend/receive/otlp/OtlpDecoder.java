@@ -24,11 +24,11 @@ import java.util.Optional;
  * <p>Source: OTLP's {@code trace_service.proto} and {@code trace.proto}.
  */
 public final class OtlpDecoder implements SignalDecoder {
-  private final int maxSpanBytes;
+  final ReceiveLimits limits;
   private final OtlpInternTables tables = new OtlpInternTables();
 
   public OtlpDecoder(ReceiveLimits limits) {
-    this.maxSpanBytes = limits.spanBytes();
+    this.limits = limits;
   }
 
   @Override
@@ -51,9 +51,10 @@ public final class OtlpDecoder implements SignalDecoder {
   /** Decodes the JSON that {@link SpanJsonReader} knows: that of OTLP, Jaeger and Tempo. */
   @Override
   public DecodedBatch decodeJson(byte[] message) throws RejectedMessageException {
-    BatchSink sink = new BatchSink(new DecodedBatch());
+    BatchSink sink = new BatchSink(new DecodedBatch(limits));
     JsonInput.readBody(
-        message, in -> SpanJsonReader.read(in, sink, jsonOptions(maxSpanBytes, Long.MAX_VALUE)));
+        message,
+        in -> SpanJsonReader.read(in, sink, jsonOptions(limits.spanBytes(), Long.MAX_VALUE)));
     return sink.batch();
   }
 
@@ -66,7 +67,7 @@ public final class OtlpDecoder implements SignalDecoder {
   /** Reads an {@code ExportLogsServiceRequest}, which has the same envelope. */
   void readLogs(byte[] message, LogBatch logs) throws InvalidProtocolBufferException {
     RequestReader request = new RequestReader(message);
-    request.read(new OtlpLogReader(request.in, request.attributes, maxSpanBytes, logs)::read);
+    request.read(new OtlpLogReader(request.in, request.attributes, limits.spanBytes(), logs)::read);
   }
 
   /** Reads a span or a log record. A resource or scope is empty if it is nested too deeply. */
@@ -85,7 +86,7 @@ public final class OtlpDecoder implements SignalDecoder {
     private final OtlpResourceReader resources;
     private final OtlpAttributeReader attributes;
     private final OtlpSpanReader spans;
-    private final DecodedBatch batch = new DecodedBatch();
+    private final DecodedBatch batch = new DecodedBatch(limits);
 
     RequestReader(byte[] message) {
       this.in = new ProtobufWireReader(message);
@@ -111,7 +112,7 @@ public final class OtlpDecoder implements SignalDecoder {
 
     private void span(Optional<Resource> resource, Optional<Scope> scope)
         throws InvalidProtocolBufferException {
-      if (in.remaining() > maxSpanBytes) {
+      if (in.remaining() > limits.spanBytes()) {
         batch.reject(RejectReason.TOO_LARGE, serviceOf(resource));
         return;
       }

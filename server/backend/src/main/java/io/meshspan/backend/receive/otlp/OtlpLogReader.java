@@ -39,6 +39,7 @@ record OtlpLogReader(
     int flags = 0;
     String level = "";
     String body = "";
+    String eventName = "";
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
         case 1 << 3 | FIXED64 -> time = in.fixed64();
@@ -53,6 +54,7 @@ record OtlpLogReader(
         case 9 << 3 | BYTES -> trace.read();
         case 10 << 3 | BYTES -> span.read();
         case 11 << 3 | FIXED64 -> observed = in.fixed64();
+        case 12 << 3 | BYTES -> eventName = attributes.name();
         default -> in.skip(tag);
       }
     }
@@ -68,6 +70,7 @@ record OtlpLogReader(
               scope.get().name(),
               time > 0 ? time : observed > 0 ? observed : batch.receivedAt(),
               LogSeverity.of(severity, level),
+              eventName,
               body,
               own,
               trace.traceId(),

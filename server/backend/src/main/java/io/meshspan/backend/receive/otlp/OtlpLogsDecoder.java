@@ -18,9 +18,10 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.ResourceLogs;
 import io.opentelemetry.proto.logs.v1.ScopeLogs;
 import io.opentelemetry.proto.resource.v1.Resource;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Decodes OTLP logs. JSON is streamed into protobuf, so that both have the same result. */
 public record OtlpLogsDecoder(OtlpDecoder envelope, Clock clock) implements SignalDecoder {
@@ -34,7 +35,7 @@ public record OtlpLogsDecoder(OtlpDecoder envelope, Clock clock) implements Sign
 
   @Override
   public DecodedBatch decode(byte[] protobuf) throws RejectedMessageException {
-    return decode(protobuf, new LogBatch(clock.instant()));
+    return decode(protobuf, new LogBatch(clock.instant(), envelope.limits));
   }
 
   private DecodedBatch decode(byte[] protobuf, LogBatch batch) throws RejectedMessageException {
@@ -49,17 +50,19 @@ public record OtlpLogsDecoder(OtlpDecoder envelope, Clock clock) implements Sign
 
   @Override
   public DecodedBatch decodeJson(byte[] json) throws RejectedMessageException {
-    LogBatch batch = new LogBatch(clock.instant());
-    ByteArrayOutputStream protobuf = new ByteArrayOutputStream();
+    LogBatch batch = new LogBatch(clock.instant(), envelope.limits);
+    List<ByteString> parts = new ArrayList<>();
     JsonInput.readBody(
         json,
         "log records",
         in -> {
           do {
-            transcode(in, "", batch).writeTo(protobuf);
+            parts.add(transcode(in, "", batch));
           } while (in.parser().nextToken() != null);
         });
-    return decode(protobuf.toByteArray(), batch);
+    byte[] protobuf = ByteString.copyFrom(parts).toByteArray();
+    parts.clear();
+    return decode(protobuf, batch);
   }
 
   /** Converts the current object, an element of the list with this name. */
@@ -147,6 +150,7 @@ public record OtlpLogsDecoder(OtlpDecoder envelope, Clock clock) implements Sign
                 : from.scalar("severityText"))
         .setBody(VALUES.value(from.field("body")))
         .addAllAttributes(VALUES.attributes(from))
+        .setEventName(from.scalar("eventName"))
         .setFlags(from.uint32("flags"))
         .setTraceId(OtlpJsonDecoder.validId(from, "traceId", OtlpJsonDecoder.TRACE_ID_BYTES))
         .setSpanId(OtlpJsonDecoder.validId(from, "spanId", OtlpJsonDecoder.SPAN_ID_BYTES))

@@ -35,10 +35,10 @@ public final class ZipkinJsonDecoder {
   private static final List<String> V2_FIELDS =
       List.of("localEndpoint", "remoteEndpoint", "tags", "kind");
 
-  private final int maxSpanBytes;
+  private final ReceiveLimits limits;
 
   public ZipkinJsonDecoder(ReceiveLimits limits) {
-    this.maxSpanBytes = limits.spanBytes();
+    this.limits = limits;
   }
 
   /** Decodes version 2. */
@@ -52,7 +52,7 @@ public final class ZipkinJsonDecoder {
   }
 
   private DecodedBatch read(byte[] body, int version) throws RejectedMessageException {
-    DecodedBatch batch = new DecodedBatch();
+    DecodedBatch batch = new DecodedBatch(limits);
     JsonInput.readBody(
         body,
         in -> {
@@ -85,7 +85,7 @@ public final class ZipkinJsonDecoder {
             "expected Zipkin v%s, found v%s; post it to /api/v%s/spans"
                 .formatted(version, found, found));
       }
-      decode(json, version, maxSpanBytes).forEach(batch::add);
+      decode(json, version, limits.spanBytes()).forEach(batch::add);
     } catch (RejectedSpanException e) {
       batch.reject(e.reason(), place::toString);
       batch.attribute(e.reason(), 1, service);

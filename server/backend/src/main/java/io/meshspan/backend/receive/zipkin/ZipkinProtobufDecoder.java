@@ -24,14 +24,14 @@ import java.io.IOException;
  * <p>Source: Zipkin's {@code zipkin.proto}, {@code ListOfSpans}.
  */
 public final class ZipkinProtobufDecoder {
-  private final int maxSpanBytes;
+  private final ReceiveLimits limits;
 
   public ZipkinProtobufDecoder(ReceiveLimits limits) {
-    this.maxSpanBytes = limits.spanBytes();
+    this.limits = limits;
   }
 
   public DecodedBatch parse(byte[] body) throws RejectedMessageException {
-    DecodedBatch batch = new DecodedBatch();
+    DecodedBatch batch = new DecodedBatch(limits);
     ProtobufWireReader in = new ProtobufWireReader(body);
     try {
       in.readMessages(1, () -> addSpan(in, batch));
@@ -43,12 +43,12 @@ public final class ZipkinProtobufDecoder {
 
   private void addSpan(ProtobufWireReader in, DecodedBatch batch)
       throws InvalidProtocolBufferException {
-    if (in.remaining() > maxSpanBytes) {
+    if (in.remaining() > limits.spanBytes()) {
       batch.reject(RejectReason.TOO_LARGE, 1);
       return;
     }
     try {
-      batch.add(span(in).toSpan(maxSpanBytes));
+      batch.add(span(in).toSpan(limits.spanBytes()));
     } catch (RejectedSpanException e) {
       batch.reject(e.reason(), 1);
     }

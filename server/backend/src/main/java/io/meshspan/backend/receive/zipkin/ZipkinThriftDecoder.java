@@ -45,14 +45,14 @@ public final class ZipkinThriftDecoder {
   private static final int I64 = 4;
   private static final int DOUBLE = 5;
 
-  private final int maxSpanBytes;
+  private final ReceiveLimits limits;
 
   public ZipkinThriftDecoder(ReceiveLimits limits) {
-    this.maxSpanBytes = limits.spanBytes();
+    this.limits = limits;
   }
 
   public DecodedBatch parse(byte[] body) throws RejectedMessageException {
-    DecodedBatch batch = new DecodedBatch();
+    DecodedBatch batch = new DecodedBatch(limits);
     // Limits the lengths that a message can claim to its own size.
     int max = Math.max(1, body.length);
     int unread = body.length;
@@ -110,13 +110,13 @@ public final class ZipkinThriftDecoder {
     }
 
     void addSpan(DecodedBatch batch) throws TException {
-      remaining = maxSpanBytes / ELEMENT_BYTES;
+      remaining = limits.spanBytes() / ELEMENT_BYTES;
       ZipkinV1Span span = span();
       try {
         if (remaining < 0) {
           throw new RejectedSpanException(RejectReason.TOO_LARGE);
         }
-        span.toSpans(maxSpanBytes).forEach(batch::add);
+        span.toSpans(limits.spanBytes()).forEach(batch::add);
       } catch (RejectedSpanException e) {
         batch.reject(e.reason(), 1);
       }

@@ -20,7 +20,7 @@ final class ArrivalCounterTest {
 
   /** The spans start at 1 s, 2 s and so on. */
   private static DecodedBatch batch(String... services) {
-    DecodedBatch batch = new DecodedBatch();
+    DecodedBatch batch = new DecodedBatch(ReceiveLimits.standard());
     for (int i = 1; i <= services.length; i++) {
       batch.add(
           Span.builder(new TraceId(0, i), new SpanId(1), "GET")

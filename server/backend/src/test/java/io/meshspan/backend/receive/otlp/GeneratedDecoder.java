@@ -30,7 +30,7 @@ final class GeneratedDecoder {
   }
 
   private DecodedBatch of(ExportTraceServiceRequest request) {
-    DecodedBatch batch = new DecodedBatch();
+    DecodedBatch batch = new DecodedBatch(ReceiveLimits.standard());
     for (ResourceSpans ofResource : request.getResourceSpansList()) {
       for (ScopeSpans ofScope : ofResource.getScopeSpansList()) {
         decode(ofResource, ofScope, batch);

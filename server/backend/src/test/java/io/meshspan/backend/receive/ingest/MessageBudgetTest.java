@@ -1,0 +1,18 @@
+package io.meshspan.backend.receive.ingest;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+final class MessageBudgetTest {
+  @Test
+  void logsLeaveRoomForSpans() throws RejectedMessageException {
+    MessageBudget budget = new MessageBudget(new ReceiveLimits(80, 80, 100));
+    budget.openForOtherSignal().growTo(80);
+
+    assertThatThrownBy(() -> budget.openForOtherSignal().growTo(1))
+        .isInstanceOf(RejectedMessageException.class);
+    assertThatCode(() -> budget.open().growTo(20)).doesNotThrowAnyException();
+  }
+}
