@@ -21,6 +21,7 @@ spec:
             - --provider=oidc
             - --oidc-issuer-url=https://login.example.com/realms/staff
             - --client-id=meshspan
+            - --scope=openid email profile # Dex and Okta also need "groups"
             - --code-challenge-method=S256
             - --email-domain=*
             - --proxy-prefix=/tracing/oauth2

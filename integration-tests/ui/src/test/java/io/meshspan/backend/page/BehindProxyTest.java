@@ -14,10 +14,14 @@ import io.meshspan.backend.http.BasePath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,11 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
 
 /** The web UI under /tracing, behind nginx and oauth2-proxy. */
 @ExtendWith(OpenPage.class)
 @Tag("browser")
 class BehindProxyTest {
+  private static final String SIGN_IN_AGAIN = "p[role=alert] a[target=_self]";
+
   private final Chromium chromium;
   @TempDir Path folder;
 
@@ -156,9 +163,46 @@ class BehindProxyTest {
         chromium.driver().manage().deleteAllCookies();
         silence(person);
         person.sees("Reload the page to sign in again.");
-        person.opens("/");
+        person.presses(Keys.ESCAPE);
+        person.clicks(SIGN_IN_AGAIN);
         person.clicks("button[type=submit]");
         person.clicks(".user a");
+        person.sees("Sign in with OpenID Connect");
+      }
+    }
+  }
+
+  /** The proxy's session outlives the ID token, and so the proxy passes on an expired one. */
+  @Test
+  void aPersonWhoseIdTokenHasExpiredCanSignInAgain() throws Exception {
+    AtomicReference<Duration> elapsed = new AtomicReference<>(Duration.ZERO);
+    InstantSource time = () -> Instant.now().plus(elapsed.get());
+    Clock clock = time.withZone(ZoneOffset.UTC);
+    try (OpenIdProvider provider = new OpenIdProvider(new TestIssuer("1"))) {
+      var expected =
+          new JwtVerifier.Expected(
+              "Authorization",
+              provider.url(),
+              TestIssuer.AUDIENCE,
+              provider.url() + "/keys",
+              "groups");
+      try (PageUnderTest page = start(TestIssuer.access(new JwtVerifier(expected, clock), folder));
+          ReverseProxy proxy = ReverseProxy.oauth2Proxy(folder, upstream(page), provider.url())) {
+        Person person = personAt(proxy);
+        person.opens("/traces?live=off");
+        person.clicks("button[type=submit]");
+        person.sees("on-call@example.com");
+
+        elapsed.set(Duration.ofDays(1));
+        person.clicks("nav a[href*=incidents]");
+        person.sees("Expired JWT");
+        assertThat(Accessibility.violations(person, chromium)).isEmpty();
+        person.waits("all(document, '" + SIGN_IN_AGAIN + "')[0]?.href.endsWith('/sign_out')");
+
+        person.opens("/incidents");
+        person.sees("Expired JWT");
+        assertThat(Accessibility.violations(person, chromium)).isEmpty();
+        person.clicks("main a");
         person.sees("Sign in with OpenID Connect");
       }
     }

@@ -61,7 +61,7 @@ record ReverseProxy(Process process, int port) implements AutoCloseable {
                 "--client-secret=test",
                 "--cookie-secret=" + "t".repeat(32),
                 "--cookie-secure=false"));
-    Pattern.compile("- (--\\S+)")
+    Pattern.compile("- (--[^#\\n]*[^#\\s])")
         .matcher(manifest)
         .results()
         .forEach(each -> command.add(each.group(1)));

@@ -42,18 +42,19 @@ public final class Authorizer {
   /**
    * Returns an error response, or empty when the request is allowed.
    *
-   * @param remedy how the client presents another token: the words before "a token from …"
+   * @param login the path of the form for another token; empty if the token is not from there
    */
   Optional<HttpResponse> authorize(
-      ServiceRequestContext context, AccessToken token, String remedy) {
+      ServiceRequestContext context, AccessToken token, Optional<String> login) {
     Right needed = routes.rightFor(context.method(), context.config().route());
     if (!tokens.allows(token, needed)) {
       String allowed =
           tokens.rightsOf(token).stream().map(Right::description).collect(joining(", and "));
+      String remedy = login.map(path -> "Open " + path + " and enter").orElse("Use");
       String message =
           "This token allows only %s. %s a token from the backend's %s."
               .formatted(allowed, remedy, flagsFor(needed));
-      return Optional.of(DeniedResponse.missingRight(context.request(), message));
+      return Optional.of(DeniedResponse.missingRight(context.request(), message, login));
     }
     context.setAttr(RESTRICTED, !tokens.allows(token, Right.ALL));
     cancelOnceRevoked(context, token, needed);

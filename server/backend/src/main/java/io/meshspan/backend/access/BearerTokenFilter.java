@@ -24,7 +24,7 @@ final class BearerTokenFilter implements Guard.Check {
     if (token.isEmpty()) {
       return Optional.of(DeniedResponse.missingToken(request));
     }
-    return authorizer.authorize(context, token.get(), "Use");
+    return authorizer.authorize(context, token.get(), Optional.empty());
   }
 
   Optional<AccessToken> validToken(HttpRequest request) {

@@ -53,7 +53,11 @@ public final class JwtVerifier implements IdentityVerifier {
         new JWSVerificationKeySelector<>(algorithms, SigningKeys.at(expected.keys())));
     processor.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
-            JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+            JOSEObjectType.JWT,
+            new JOSEObjectType("at+jwt"), // RFC 9068, section 4
+            new JOSEObjectType("application/at+jwt"),
+            new JOSEObjectType("application/jwt"), // RFC 7515, section 4.1.9
+            null));
     processor.setJWTClaimsSetVerifier(
         new DefaultJWTClaimsVerifier<>(
             expected.audience(),
@@ -88,10 +92,14 @@ public final class JwtVerifier implements IdentityVerifier {
     if (claims.getExpirationTime() == null) { // the library accepts "exp": null
       throw new AccessException("the JWT never expires");
     }
+    Set<String> groups = groupsOf(claims);
     return new SignedInUser(
         name,
-        groupsOf(claims),
-        Optional.of(Duration.between(clock.instant(), claims.getExpirationTime().toInstant())));
+        groups,
+        Optional.of(Duration.between(clock.instant(), claims.getExpirationTime().toInstant())),
+        groups.isEmpty()
+            && claims.getClaim("_claim_names") instanceof Map<?, ?> distributed
+            && distributed.containsKey(expected.groupsClaim()));
   }
 
   private JWTClaimsSet claimsOf(String jwt) {

@@ -34,6 +34,7 @@ final class PageLoginFilter implements Guard.Check {
   private final boolean usesTls;
   private final BasePath base;
   private final Attempt firstAttempt;
+  private final Optional<String> proxySignIn;
 
   PageLoginFilter(Access access, AllowedRoutes routes) {
     this.tokens = access.tokens().orElseThrow();
@@ -42,6 +43,7 @@ final class PageLoginFilter implements Guard.Check {
     this.usesTls = access.certificate().isPresent();
     this.base = access.basePath();
     this.firstAttempt = access.signOn().isPresent() ? Attempt.WITHOUT_IDENTITY : Attempt.FIRST;
+    this.proxySignIn = access.signOn().flatMap(SignOn::logoutUrl);
   }
 
   @Override
@@ -52,15 +54,15 @@ final class PageLoginFilter implements Guard.Check {
     List<AccessToken> sessions = sessions(context, request);
     Optional<AccessToken> session = sessions.stream().filter(tokens::isValid).findFirst();
     if (session.isPresent()) {
-      return authorizer.authorize(
-          context, session.get(), "Open " + base.prefix() + LOGIN_PATH + " and enter");
+      return authorizer.authorize(context, session.get(), Optional.of(base.prefix() + LOGIN_PATH));
     }
     if (isSubmittedForm(request)) {
       return Optional.of(
           HttpResponse.of(request.aggregate().thenApply(form -> logIn(context, form))));
     }
-    if (isBrowser(request)) {
-      return Optional.of(LoginPage.response(firstAttempt));
+    if (request.method() == HttpMethod.GET && RefusalPage.isWantedBy(request)) {
+      Attempt attempt = sessions.isEmpty() ? firstAttempt : Attempt.AFTER_REVOKED_TOKEN;
+      return Optional.of(LoginPage.response(attempt, proxySignIn));
     }
     return Optional.of(
         sessions.isEmpty()
@@ -107,19 +109,14 @@ final class PageLoginFilter implements Guard.Check {
         && request.contentType().is(MediaType.FORM_DATA);
   }
 
-  private static boolean isBrowser(HttpRequest request) {
-    return request.method() == HttpMethod.GET
-        && request.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/html");
-  }
-
   private HttpResponse logIn(ServiceRequestContext context, AggregatedHttpRequest form) {
     String candidate = QueryParams.fromQueryString(form.contentUtf8()).get("token", "").strip();
     Optional<AccessToken> token = AccessToken.parse(candidate).filter(tokens::isValid);
     if (token.isEmpty()) {
-      return LoginPage.response(Attempt.AFTER_WRONG_TOKEN);
+      return LoginPage.response(Attempt.AFTER_WRONG_TOKEN, proxySignIn);
     }
     if (!tokens.allows(token.get(), Right.READ)) {
-      return LoginPage.response(Attempt.AFTER_SENDING_TOKEN);
+      return LoginPage.response(Attempt.AFTER_SENDING_TOKEN, proxySignIn);
     }
     String path = base.strip(context.path());
     String query = context.query() == null ? "" : "?" + context.query();

@@ -19,11 +19,15 @@ final class SignOnFilter {
   private final BearerTokenFilter bearer;
   private final HostHeaderFilter hosts;
 
+  /** A proxy may pass on the same identity until its session ends, so a reload is not enough. */
+  private final Optional<String> signIn;
+
   SignOnFilter(Access access, AllowedRoutes routes) {
     this.signOn = access.signOn().orElseThrow();
     this.routes = routes;
     this.bearer = new BearerTokenFilter(access.tokens().orElseThrow(), routes);
     this.hosts = new HostHeaderFilter(access.hostNames());
+    this.signIn = signOn.logoutUrl().or(() -> Optional.of(access.basePath().prefix() + "/"));
   }
 
   /** A valid token wins, so that programs keep their rights behind the proxy. */
@@ -45,7 +49,8 @@ final class SignOnFilter {
               request,
               "Sign-on refused: "
                   + e.getMessage()
-                  + ". Sign in again. If that does not help, check the backend's --sso options."));
+                  + ". Sign in again. If that does not help, check the backend's --sso options.",
+              signIn));
     }
   }
 
@@ -61,10 +66,8 @@ final class SignOnFilter {
                   user.name(),
                   needed == Right.ALL ? "make changes" : "read",
                   needed == Right.ALL ? "" : "--sso-read-group or ",
-                  user.groups().isEmpty()
-                      ? "no groups"
-                      : "the groups " + String.join(", ", new TreeSet<>(user.groups())));
-      return Optional.of(DeniedResponse.missingRight(request, message));
+                  describeGroups(user));
+      return Optional.of(DeniedResponse.missingRight(request, message, signIn));
     }
     Authorizer.signIn(context, user, right.get());
     user.validFor()
@@ -79,5 +82,15 @@ final class SignOnFilter {
               var unused = context.log().whenComplete().thenRun(() -> end.cancel(false));
             });
     return Optional.empty();
+  }
+
+  private static String describeGroups(SignedInUser user) {
+    if (user.hasGroupsOverage()) {
+      return "no groups, because the identity provider leaves them out if there are too many (an"
+          + " overage). Assign application roles there, and set --sso-groups-claim roles";
+    }
+    return user.groups().isEmpty()
+        ? "no groups"
+        : "the groups " + String.join(", ", new TreeSet<>(user.groups()));
   }
 }

@@ -3,12 +3,16 @@ package io.meshspan.backend.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.linecorp.armeria.client.BlockingWebClient;
 import com.linecorp.armeria.client.WebClient;
+import com.linecorp.armeria.common.AggregatedHttpResponse;
 import com.linecorp.armeria.common.HttpHeaders;
+import com.linecorp.armeria.common.MediaType;
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -16,6 +20,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
@@ -94,6 +99,80 @@ final class SignOnTest {
       assertThat(client(backend, headers).post("/silences", SILENCE).status().code())
           .isEqualTo(403);
     }
+  }
+
+  @Test
+  void aRefusedBrowserGetsAPageWithTheReasonAndAProgramGetsText() throws Exception {
+    Map<String, String> jwtsByReason =
+        Map.of(
+            "Expired JWT",
+            issuer.sign(TestIssuer.claims("dev").expirationTime(TestIssuer.inSeconds(-120))),
+            "R&D may not read: that needs a group",
+            issuer.sign(TestIssuer.claims().claim("email", "R&D")),
+            "has sent the groups <b>sales",
+            issuer.sign(TestIssuer.claims("<b>sales")),
+            "too many (an overage). Assign application roles",
+            issuer.sign(overage()));
+    try (Backend backend = start(issuer.verifier(folder))) {
+      jwtsByReason.forEach(
+          (reason, jwt) -> {
+            AggregatedHttpResponse page = getUser(backend, jwt, "text/html,*/*;q=0.8");
+            AggregatedHttpResponse text = getUser(backend, jwt, "text/html, image/gif, image/jpeg");
+
+            assertThat(page.status().code()).isEqualTo(reason.startsWith("Expired") ? 401 : 403);
+            assertThat(page.contentType()).isEqualTo(MediaType.HTML_UTF_8);
+            assertThat(page.contentUtf8())
+                .contains(reason.replace("&", "&amp;").replace("<", "&lt;"))
+                .contains("<a href=\"/tracing/oauth2/sign_out\">Sign in again</a>");
+            assertThat(text.status()).isEqualTo(page.status());
+            assertThat(text.contentType()).isEqualTo(MediaType.PLAIN_TEXT_UTF_8);
+            assertThat(text.contentUtf8()).contains(reason);
+          });
+    }
+  }
+
+  private static AggregatedHttpResponse getUser(Backend backend, String jwt, String accept) {
+    return client(backend, bearer(jwt).toBuilder().add("accept", accept).build()).get("/user");
+  }
+
+  private static JWTClaimsSet.Builder overage() {
+    return TestIssuer.claims()
+        .claim("groups", null)
+        .claim("_claim_names", Map.of("groups", "src1"));
+  }
+
+  @Test
+  void anOverageOfGroupsDoesNotAffectRoles() throws Exception {
+    Path keys = Files.writeString(folder.resolve("keys"), issuer.keySet());
+    HttpHeaders headers = bearer(issuer.sign(overage().claim("roles", List.of("dev"))));
+
+    SignedInUser user =
+        TestIssuer.verifierOf(keys.toString(), "roles").verify(headers, Access.loopback());
+
+    assertThat(user.groups()).containsExactly("dev");
+    assertThat(user.hasGroupsOverage()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JWT, true",
+    "application/jwt, true",
+    "at+jwt, true",
+    "application/at+JWT, true",
+    "logout+jwt, false"
+  })
+  void onlyIdTokensAndAccessTokensAreAccepted(String type, boolean isAccepted) throws Exception {
+    ECKey key = new ECKeyGenerator(Curve.P_256).generate();
+    Path keys = Files.writeString(folder.resolve("keys"), new JWKSet(key.toPublicJWK()).toString());
+    SignedJWT jwt =
+        new SignedJWT(
+            new JWSHeader.Builder(JWSAlgorithm.ES256).type(new JOSEObjectType(type)).build(),
+            TestIssuer.claims("dev").build());
+    jwt.sign(new ECDSASigner(key));
+    JwtVerifier verifier = TestIssuer.verifierOf(keys.toString(), "groups");
+
+    assertThat(catchThrowable(() -> verifier.verify(bearer(jwt.serialize()), Access.loopback())))
+        .matches(thrown -> isAccepted ? thrown == null : thrown instanceof AccessException);
   }
 
   @Test
@@ -213,6 +292,15 @@ final class SignOnTest {
                   .get("/user")
                   .contentUtf8())
           .contains("--host NAME");
+      assertThat(
+              RawClient.ask(
+                  backend.queryPort(),
+                  "GET /tracing/",
+                  "Host: rebound.example.com",
+                  "X-User: reader",
+                  "Accept: text/html"))
+          .startsWith("HTTP/1.1 403")
+          .contains("<p>This host name is not allowed");
     }
   }
 }

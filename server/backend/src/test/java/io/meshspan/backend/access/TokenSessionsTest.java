@@ -65,6 +65,16 @@ final class TokenSessionsTest {
         .doesNotContainIgnoringCase("set-cookie");
     String derived = "meshspan-" + backend.queryPort() + "=" + AccessToken.session(SENDING);
     assertThat(ask(READ, derived, JSON)).startsWith("HTTP/1.1 403");
+    assertThat(ask("GET /", derived, BROWSER))
+        .startsWith("HTTP/1.1 403")
+        .contains("allows only sending", "<a href=\"/login\">Sign in again</a>");
+  }
+
+  @Test
+  void aBrowserOnAPortForProgramsGetsAPage() throws IOException {
+    assertThat(RawClient.ask(backend.otlpHttpPort(), "GET /v1/traces", "Host: localhost", BROWSER))
+        .startsWith("HTTP/1.1 401")
+        .contains("<p>Send the access token in the header &quot;authorization");
   }
 
   @Test
@@ -81,7 +91,7 @@ final class TokenSessionsTest {
     TokenAccess.applyChanges(tokens);
 
     assertThat(ask(READ, reader, JSON)).startsWith("HTTP/1.1 401").contains("Reload the page");
-    assertThat(ask("GET /", reader, BROWSER)).contains("type=\"password\"");
+    assertThat(ask("GET /", reader, BROWSER)).contains("no longer valid", "type=\"password\"");
     await().until(() -> streams.stream().allMatch(CompletableFuture::isDone));
     assertThat(other).isNotDone();
   }

@@ -6,6 +6,7 @@
 
 import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
+import {offerSignIn} from './parts/sign-in-notice.js';
 import {warn} from './parts/store-warnings.js';
 
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
@@ -56,11 +57,18 @@ export async function textOf(path, signal, options) {
         'Start it with ./meshspan up if it is not running. This page retries every few seconds.', 'unavailable');
   }
   const body = await response.text();
-  if (response.ok) return body;
+  if (response.ok) {
+    offerSignIn(null);
+    return body;
+  }
   const text = visible(body).slice(0, 400);
   // A proxy answers with its own page, or with a redirect to the identity provider.
-  if (response.type === 'opaqueredirect' || (response.status === 401 && !response.headers.get('www-authenticate')?.includes('meshspan'))) {
-    throw new ApiError('Your session has ended', 'Reload the page to sign in again.', 'rejected');
+  const hasEnded = response.type === 'opaqueredirect' || response.status === 401;
+  if (hasEnded || (response.status === 403 && !options?.method)) { // a reader whose change is refused is still signed in
+    const title = hasEnded ? 'Your session has ended' : 'Access is refused';
+    offerSignIn({title, url: response.headers.get('meshspan-sign-in')});
+    const isOfProxy = !response.headers.get('www-authenticate')?.includes('meshspan');
+    throw new ApiError(title, isOfProxy ? 'Reload the page to sign in again.' : text, 'rejected');
   }
   if (response.status === 404) throw new ApiError('Not found', text, 'missing');
   if (response.status === 503 && response.headers.has('meshspan-warning')) throw new ApiError('A shard is missing', text, 'unavailable');
