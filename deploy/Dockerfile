@@ -36,5 +36,6 @@ ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-
 # A container is unreachable until its ports are published. If you publish them beyond loopback, use a token
 # and a certificate in place of --insecure: docs/operate/access.md.
 CMD ["up", "--data", "/data", "--listen", "0.0.0.0", "--insecure"]
+# With --tls-cert the port speaks only TLS. The certificate is not checked: it need not name 127.0.0.1, and no secret is sent.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s --retries=3 \
-  CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8888 && printf 'GET /health/ready HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3 && read -r status <&3 && [[ $status == *' 200 '* ]]"]
+  CMD for scheme in http https; do curl -fsk --noproxy '*' --max-time 2 -o /dev/null $scheme://127.0.0.1:8888/health/ready && exit 0; done; exit 1

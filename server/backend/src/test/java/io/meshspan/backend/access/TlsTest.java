@@ -3,6 +3,7 @@ package io.meshspan.backend.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
@@ -52,6 +53,27 @@ final class TlsTest {
                     Optional.of(made.files()),
                     Set.of(),
                     Access.Unprotected.REFUSED)));
+  }
+
+  @Test
+  void theImagesHealthCheckPassesWithAndWithoutTls() throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/curl")), "needs curl, as the image has");
+    try (Backend plain = Backend.start(BackendConfig.onFreePorts());
+        Backend secure = start(Certificates.make(folder, "first", "EC"))) {
+      assertThat(healthCheck(plain.ports().metrics(), "ready")).isZero();
+      assertThat(healthCheck(secure.ports().metrics(), "ready")).isZero();
+      assertThat(healthCheck(secure.ports().metrics(), "unknown")).as("any status but 200").isOne();
+    }
+  }
+
+  private static int healthCheck(int port, String route) throws Exception {
+    String dockerfile = Files.readString(Path.of("../../deploy/Dockerfile"));
+    String command =
+        dockerfile
+            .replaceFirst("(?s).*HEALTHCHECK.*?CMD ", "")
+            .replaceFirst("--max-time \\d+", "") // a busy machine may need longer
+            .replace("8888/health/ready", port + "/health/" + route);
+    return new ProcessBuilder("/bin/sh", "-c", command).start().waitFor();
   }
 
   @ParameterizedTest
