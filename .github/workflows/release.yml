@@ -38,8 +38,8 @@ jobs:
           server-id: release
           server-username: MAVEN_USERNAME
           server-password: MAVEN_PASSWORD
-      - uses: azure/setup-helm@v4
-      - uses: docker/setup-buildx-action@v3
+      - uses: azure/setup-helm@v5
+      - uses: docker/setup-buildx-action@v4
       - run: .ci/release files "$GITHUB_REF_NAME"
 
       - name: Log in to the registry
