@@ -129,7 +129,8 @@ final class Demo implements AutoCloseable {
 
   private void startScheduled(Fault fault) {
     try {
-      messages.add(FaultProtocol.message(faults.start(fault)));
+      // This thread must not wait for an election: it restarts the nodes that are needed for one.
+      messages.add(FaultProtocol.message(faults.start(fault, Duration.ZERO)));
     } catch (UserErrorException e) {
       messages.add("Skipped " + fault.text() + ": " + e.getMessage());
     }

@@ -2,6 +2,7 @@ package io.meshspan.demo.launcher;
 
 import io.meshspan.cli.common.ProgramName;
 import io.meshspan.cli.common.UserErrorException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +37,19 @@ final class FaultInjector {
     return targets.candidates(kind);
   }
 
-  /** Starts a fault. Throws {@link UserErrorException} if that is not possible. */
-  synchronized ActiveFault start(Fault requested) {
+  /**
+   * Starts a fault. Throws {@link UserErrorException} if that is not possible. It waits for a
+   * leader without the lock, since another fault may have to end first.
+   */
+  ActiveFault start(Fault requested, Duration electionTimeout) {
     requested.kind().checkAmong(effects.kinds());
-    Fault fault =
+    return startNow(
         requested.target().equals(Fault.LEADER) && !requested.kind().isOfClients()
-            ? requested.withTarget(targets.leader())
-            : requested;
+            ? requested.withTarget(targets.awaitLeader(electionTimeout))
+            : requested);
+  }
+
+  private synchronized ActiveFault startNow(Fault fault) {
     checkNoConflict(fault);
     targets.check(fault);
     effects.check(fault);

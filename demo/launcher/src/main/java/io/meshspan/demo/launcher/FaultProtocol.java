@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 final class FaultProtocol {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** Longer than a restart and the election after it. */
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
+
   private final FaultInjector faults;
   private final FaultEffects effects;
   private final Consumer<String> messages;
@@ -96,7 +99,7 @@ final class FaultProtocol {
             Duration.ofMillis(request.path("millis").asLong()),
             Duration.ofMillis(request.path("by").asLong()),
             request.path("share").asDouble());
-    String message = message(faults.start(fault));
+    String message = message(faults.start(fault, ELECTION_TIMEOUT));
     messages.accept(message);
     String symptoms = "In the traces, look for " + effects.symptoms(fault.kind()) + ".";
     return fault.kind().isOfClients()

@@ -1,11 +1,16 @@
 package io.meshspan.demo.launcher;
 
 import io.meshspan.cli.common.UserErrorException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** The nodes, links and clients of a demo, as targets of faults. */
 final class FaultTargets {
+  private static final long POLL_NANOS = 100_000_000;
+
   private final DemoSystem system;
 
   FaultTargets(DemoSystem system) {
@@ -26,14 +31,19 @@ final class FaultTargets {
     return system.nodes().stream().map(DemoProcess::name).toList();
   }
 
-  String leader() {
-    return system
-        .leader()
-        .map(leader -> leader.node().name())
-        .orElseThrow(
-            () ->
-                new UserErrorException(
-                    "There is no leader now; wait for the election, or specify a node."));
+  /** Waits until a node is up and leads. Throws {@link UserErrorException} after the timeout. */
+  String awaitLeader(Duration timeout) {
+    long start = System.nanoTime();
+    while (true) {
+      Optional<DemoProcess> leader = system.leader().map(DemoSystem.Leader::node);
+      if (leader.filter(DemoProcess::isReady).isPresent()) {
+        return leader.get().name();
+      } else if (System.nanoTime() - start >= timeout.toNanos()) {
+        throw new UserErrorException(
+            "There is no leader; end the faults that prevent an election, or specify a node.");
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
   }
 
   /** All valid targets for a kind of fault. Groups are minorities of adjacent node numbers. */
