@@ -162,6 +162,7 @@ final class SidecarsTest {
   }
 
   @Test
+  @Tag("slow")
   void extentsAreExactWhereverARangeCutsTheBlocksOfASegment() throws IOException {
     int count = 150_000; // three block ranges
     List<Span> spans = new ArrayList<>();

@@ -43,8 +43,14 @@ final class TestStores {
     };
   }
 
-  /** Polls often: a flush takes far less than Awaitility's default interval of 100 ms. */
+  /**
+   * Waits for the store's background threads as long as the store itself does. Awaitility's default
+   * of 10 s would be a limit on their speed. Polls often, since most flushes take milliseconds.
+   */
   static ConditionFactory await() {
-    return Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+    return Awaitility.await()
+        .atMost(MAX_FLUSH_WAIT)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(5));
   }
 }
