@@ -24,8 +24,6 @@ public record ReceiveLimits(
   /** Leaves room for other messages beside the largest one. */
   private static final int HEAP_PER_MESSAGE_BYTE = 15;
 
-  private static final LongPredicate ALWAYS = bytes -> true;
-
   public ReceiveLimits {
     if (messageBytes < 1 || spanBytes < 1) {
       throw new IllegalArgumentException("the limits of receivers must be at least 1");
@@ -37,7 +35,7 @@ public record ReceiveLimits(
 
   /** Creates limits that do not depend on the heap's usage. */
   public ReceiveLimits(int messageBytes, int spanBytes, long inFlightBytes) {
-    this(messageBytes, spanBytes, inFlightBytes, ALWAYS);
+    this(messageBytes, spanBytes, inFlightBytes, bytes -> true);
   }
 
   public ReceiveLimits guardedBy(HeapGuard heap) {
