@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CountersTest {
   private final Jvms jvms = Jvms.running(Jvms.ALL);
@@ -127,6 +129,39 @@ class CountersTest {
     unusual("store-1", "load", "commits", "client scorer", 89, 0, 100, 300);
 
     assertThat(jvms.scene.findings()).isEmpty();
+  }
+
+  @Test
+  void theLevelThatAGuessedCounterReachesAtASlowStartIsNoFinding() {
+    jvms.run("store-4", 100, 600);
+    unusual("store-4", "trouble", "check failures", "", 0.6, 0, 170, 400);
+
+    assertThat(jvms.scene.findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.8, 0", "20, 1"})
+  void aGuessedCounterMayReturnToItsFirstLevelAfterAnIdleTime(double value, int hints) {
+    jvms.run("store-4", 100, 600);
+    unusual("store-4", "trouble", "check failures", "", 0.4, 0, 170, 200);
+    unusual("store-4", "trouble", "check failures", "", value, 0.001, 350, 500);
+
+    assertThat(jvms.scene.findings()).hasSize(hints);
+  }
+
+  @Test
+  void troubleThatAProfileDeclaresIsAHintAlsoFromTheStart() {
+    jvms.run("store-4", 100, 600);
+    for (double at = 180; at < 400; at += 5) {
+      reading("store-4", "trouble", "refused writes", 0.6, at)
+          .with("runtime.counter.declared", true)
+          .with("runtime.counter.usual", 0.0)
+          .with("runtime.counter.age", at - 170)
+          .with("runtime.counter.intervals", (int) (at - 170) / 5)
+          .add();
+    }
+
+    assertThat(jvms.causes()).containsExactly("unusual-counter store-4");
   }
 
   @Test

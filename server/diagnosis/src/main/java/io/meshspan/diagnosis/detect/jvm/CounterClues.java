@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.report.Reporter;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CounterReport;
@@ -23,6 +24,9 @@ final class CounterClues implements ClueSource {
   /** Data that will hold less in an hour fills no disk. */
   private static final double MIN_BYTES = 2e8;
 
+  /** A server may take a minute to start, and its clients another to begin their work. */
+  private static final long TAKING_UP_WORK = 2 * MINUTE;
+
   private final NodeEvidence node;
   private final BoundedMap<String, WatchedCounter> unusual;
 
@@ -32,11 +36,18 @@ final class CounterClues implements ClueSource {
   /** By name, the latest reading that did not stand out. It outlives the process. */
   private final BoundedMap<String, WatchedCounter> routine;
 
+  /**
+   * By name, the level that a counter without a profile reached as its process took up its work.
+   * The agent's baseline is 0 then, and again after a short outage of a young process.
+   */
+  private final BoundedMap<String, WatchedCounter> initial;
+
   CounterClues(NodeEvidence node) {
     this.node = node;
     unusual = newMap(node);
     latest = newMap(node);
     routine = newMap(node);
+    initial = newMap(node);
   }
 
   private static BoundedMap<String, WatchedCounter> newMap(NodeEvidence node) {
@@ -57,6 +68,11 @@ final class CounterClues implements ClueSource {
           report.name(), WatchedCounter.after(latest.get(report.name()), node, report, ref), at);
     }
     if (report.standsOut()) {
+      if (report.usual() == 0
+          && at < node.startedAt() + TAKING_UP_WORK
+          && !SpanFields.of(span).text(AttributeNames.RUNTIME_COUNTER_DECLARED).equals("true")) {
+        initial.put(report.name(), WatchedCounter.after(null, node, report, ref), at);
+      }
       WatchedCounter earlier = unusual.get(WatchedCounter.idOf(report));
       if (earlier != null && report.since() > earlier.report().lastAt()) {
         earlier.learn(reporter);
@@ -103,6 +119,14 @@ final class CounterClues implements ClueSource {
     return node.service().nodes().stream()
         .map(each -> each.counters().routine.get(report.name()))
         .anyMatch(each -> each != null && each.report().value() > report.value() / 3);
+  }
+
+  /** Whether it is near the level that a node of the service has had from its start. */
+  boolean isInitialLevelInService(CounterReport report) {
+    return node.service().nodes().stream()
+        .map(each -> each.counters().initial.get(report.name()))
+        .anyMatch(
+            each -> each != null && report.value() < WatchedCounter.FACTOR * each.report().value());
   }
 
   /** Empty without two peers to compare with. A node does not report what it has not counted. */

@@ -189,6 +189,7 @@ record WatchedCounter(
         && isSteady()
         && report.value() >= (isLoad ? LOAD_FACTOR : FACTOR) * report.usual()
         && hasLasted(reporter, KindNames.UNUSUAL_COUNTER, from)
+        && !node.counters().isInitialLevelInService(report)
         && report.lastAt() - since >= rhythm(reporter).usual(time) * 3 / 2;
   }
 
