@@ -5,11 +5,10 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.meshspan.agent.evidence.UserFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * Numbers the processes of a host that have the same launch id and no fixed port. Each locks the
@@ -30,7 +29,7 @@ final class InstanceSlot {
   /** Returns the launch id with this process's number; with its pid if it cannot lock the file. */
   synchronized String claim(String launchId) {
     try {
-      Path path = userFolder().resolve("instances.lock");
+      Path path = UserFolder.in(temporary).resolve("instances.lock");
       long range = Long.parseLong(launchId, 16) * MAX_SLOTS;
       file = FileChannel.open(path, CREATE, READ, WRITE, NOFOLLOW_LINKS);
       for (int slot = 1; slot <= MAX_SLOTS; slot++) {
@@ -42,20 +41,6 @@ final class InstanceSlot {
       // Usual in a read-only container, where the pid stays the same.
     }
     return launchId + "-" + ProcessHandle.current().pid();
-  }
-
-  /** The demo uses this folder too, and refuses one that others can enter. */
-  private Path userFolder() throws IOException {
-    String user = System.getProperty("user.name").replaceAll("[^A-Za-z0-9]", "_");
-    Path folder = temporary.resolve("meshspan-" + user);
-    if (Files.isSymbolicLink(folder)) {
-      throw new IOException(folder + " is a link");
-    }
-    return folder.getFileSystem().supportedFileAttributeViews().contains("posix")
-        ? Files.createDirectories(
-            folder,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
-        : Files.createDirectories(folder);
   }
 
   synchronized void release() {

@@ -39,6 +39,43 @@ final class ExitReport implements EvidenceReport {
     return end;
   }
 
+  /**
+   * Describes the error, which must exist, without the filter. Never blocks. Returns whether the
+   * previous halt had the same message, which the report then has.
+   */
+  boolean describeWith(PreviousHalt previous) {
+    describeWithoutFilter(end.error().thrown());
+    ExceptionCopy.Cause cause = innermostWithMessage();
+    String known = previous.filtered(cause == null ? end.error().text() : cause.message());
+    if (known != null && cause != null) {
+      exception = new FilteredException(exception.type(), known, "");
+    } else if (known != null) {
+      text = known;
+    }
+    return known != null;
+  }
+
+  /** Leaves the message of the error, which must exist, to the next start. */
+  void saveTo(PreviousHalt previous) {
+    ExceptionCopy.Cause cause = innermostWithMessage();
+    if (cause != null) {
+      previous.save(cause.message(), cause.frames());
+    } else if (end.error().text() != null) {
+      previous.save(end.error().text(), callers());
+    }
+  }
+
+  /** Null if there is none. */
+  private ExceptionCopy.Cause innermostWithMessage() {
+    ExceptionCopy.Cause innermost = null;
+    if (end.error().thrown() != null) {
+      for (ExceptionCopy.Cause cause : end.error().thrown().causes()) {
+        innermost = cause.message().isEmpty() ? innermost : cause;
+      }
+    }
+    return innermost;
+  }
+
   /** Describes the error, which must exist. A busy machine has time for this pass only. */
   void describeQuickly() {
     filter.setHurried(true);
@@ -57,12 +94,12 @@ final class ExitReport implements EvidenceReport {
       exception = filter.exception(error.thrown(), error.loader());
     }
     if (!"".equals(error.text())) {
-      text =
-          filter.message(
-              error.text(),
-              error.callers().isEmpty() ? end.callers() : error.callers(),
-              error.loader());
+      text = filter.message(error.text(), callers(), error.loader());
     }
+  }
+
+  private List<StackTraceElement> callers() {
+    return end.error().callers().isEmpty() ? end.callers() : end.error().callers();
   }
 
   /** Needs neither the filter nor the application's code, which may hang. */

@@ -1,12 +1,15 @@
 package io.meshspan.agent.evidence.exit;
 
 import io.meshspan.agent.evidence.EvidenceReport;
+import io.meshspan.agent.evidence.JvmLaunch;
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.api.Meshspan;
+import io.meshspan.api.runtime.ExitReason;
 import io.meshspan.sdk.threads.DaemonThreads;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -41,6 +44,7 @@ public final class ExitReporter {
   private final Reports reports;
   private final boolean isOn;
   private final HaltDeadline halt;
+  private final PreviousHalt previous = new PreviousHalt();
   private final StandbyThread sending = new StandbyThread("meshspan-exit", this::send);
   private final StandbyThread filtering = new StandbyThread("meshspan-exit-filter", this::filter);
   private volatile Runnable beginHalt; // null without a halt
@@ -51,6 +55,7 @@ public final class ExitReporter {
 
   private volatile boolean isDelayed;
   private volatile boolean isFiltered;
+  private volatile boolean isRepeatedHalt;
 
   /** Starts the threads. Unless {@code isOn}, an exit sends only the other spans, a halt none. */
   public ExitReporter(ExitHost host, TextFilter filter, Reports reports, boolean isOn) {
@@ -62,13 +67,21 @@ public final class ExitReporter {
   }
 
   /** Runs the code of a report without sending it, since a halt has no time to load classes. */
+  @SuppressWarnings("removal")
   void rehearse(ProcessEnd sample) {
     if (halt.isWaiting()) {
+      if (System.getSecurityManager() == null) { // a sandbox may log each refusal
+        previous.load(Path.of(System.getProperty("java.io.tmpdir")), JvmLaunch.current().id());
+      }
       ExitReport rehearsal = new ExitReport(sample, filter);
       rehearsal.describe(); // first, since a quick pass would cache the class without indexing it
       rehearsal.describeQuickly();
       rehearsal.start(Meshspan.of(OpenTelemetry.noop()).runtime().root().detached()).close();
     }
+  }
+
+  void filterPreviousHalt(ClassLoader loader) {
+    previous.filter(filter, loader);
   }
 
   void prepareHost() {
@@ -81,6 +94,9 @@ public final class ExitReporter {
     delayedSince = end.at() + HOOKS_NANOS;
     isDelayed = false;
     report = new ExitReport(end, filter);
+    // Here, since a busy machine may not run the filter's thread before a halt's report is sent.
+    isRepeatedHalt =
+        end.reason() == ExitReason.HALT && end.error() != null && report.describeWith(previous);
     host.beginExit(end);
     filtering.start();
     sending.start();
@@ -145,7 +161,12 @@ public final class ExitReporter {
   private void filter() {
     try {
       if (report.end().error() != null) {
-        report.describeQuickly();
+        if (report.end().reason() == ExitReason.HALT) {
+          report.saveTo(previous);
+        }
+        if (!isRepeatedHalt) {
+          report.describeQuickly();
+        }
         if (halt.leavesTime(LAST_POLL_NANOS)
             && System.nanoTime() - delayedSince < LAST_POLL_NANOS) {
           report.describe();

@@ -23,6 +23,9 @@ public final class ExitSource implements EvidenceSource {
   /** A shorter run is not worth the processor time, and its halt is not reported. */
   private static final int REHEARSAL_POLL = 2;
 
+  /** By then a server has set its class loader, and has read the names that a message may keep. */
+  private static final int STARTING_POLLS = 20;
+
   private final ExitHost host;
   private final LogSource logs;
   private final ExitReporter reporter;
@@ -80,6 +83,9 @@ public final class ExitSource implements EvidenceSource {
     }
     if (polls == REHEARSAL_POLL) {
       rehearse(now);
+    }
+    if (polls <= STARTING_POLLS) {
+      reporter.filterPreviousHalt(main == null ? null : Overridable.contextLoaderOf(main));
     }
   }
 

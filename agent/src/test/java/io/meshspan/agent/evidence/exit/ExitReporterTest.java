@@ -1,15 +1,21 @@
 package io.meshspan.agent.evidence.exit;
 
+import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.TextFilter;
+import io.meshspan.agent.evidence.UserFolder;
 import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.agent.evidence.text.KnownNames;
 import io.meshspan.agent.evidence.text.PhraseFilter;
 import io.meshspan.api.runtime.ExitReason;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +23,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ExitReporterTest implements ExitHost {
   private final CompletableFuture<Attributes> sent = new CompletableFuture<>();
@@ -52,6 +60,39 @@ final class ExitReporterTest implements ExitHost {
 
       assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
     }
+  }
+
+  @Test
+  void aHaltHasThePreviousHaltsFilteredMessageWithoutTheFilter(@TempDir Path folder)
+      throws IOException {
+    TextFilter filter = new PhraseFilter(new KnownNames(() -> ""), Guards.files());
+    String name = new StringBuilder("ecila").reverse().toString(); // no constant of this class
+
+    assertThat(startAndHalt(folder, filter, name)).isNull();
+    Path file = UserFolder.in(folder).resolve("halt-1");
+    if (OS.current() != OS.WINDOWS) {
+      assertThat(Files.getPosixFilePermissions(file)).containsOnly(OWNER_READ, OWNER_WRITE);
+    }
+    assertThat(startAndHalt(folder, filter, name)).isEqualTo("Cannot open the journal of …");
+    assertThat(startAndHalt(folder, filter, name + "2")).as("another error").isNull();
+
+    new PreviousHalt().load(folder, "1");
+    assertThat(file).doesNotExist();
+  }
+
+  /** Returns the exception's message that a halt reports if the filter has no time. */
+  private static String startAndHalt(Path folder, TextFilter filter, String name) {
+    PreviousHalt previous = new PreviousHalt();
+    previous.load(folder, "1");
+    previous.filter(filter, null);
+    Throwable thrown =
+        new IllegalStateException(new IOException("Cannot open the journal of " + name));
+    LoggedError error = new LoggedError(0, false, 1, "", Guards.copy(thrown), List.of(), null);
+    ExitReport report =
+        new ExitReport(new ProcessEnd(0, ExitReason.HALT, 1, List.of(), error), null);
+    var unused = report.describeWith(previous);
+    report.saveTo(previous);
+    return report.attributes().get(AttributeKey.stringKey("exception.message"));
   }
 
   @Override
