@@ -80,8 +80,8 @@ public final class ExitReporter {
     }
   }
 
-  void filterPreviousHalt(ClassLoader loader) {
-    previous.filter(filter, loader);
+  void filterPreviousHalt(Thread main) {
+    previous.filter(filter, main);
   }
 
   void prepareHost() {

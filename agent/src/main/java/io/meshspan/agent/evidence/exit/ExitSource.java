@@ -85,7 +85,7 @@ public final class ExitSource implements EvidenceSource {
       rehearse(now);
     }
     if (polls <= STARTING_POLLS) {
-      reporter.filterPreviousHalt(main == null ? null : Overridable.contextLoaderOf(main));
+      reporter.filterPreviousHalt(main);
     }
   }
 

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.agent.evidence.UserFolder;
+import io.meshspan.agent.evidence.guard.Overridable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -47,9 +48,14 @@ final class PreviousHalt {
     }
   }
 
-  /** Filters the loaded message. A later call may keep more, such as a directory of the server. */
-  void filter(TextFilter filter, ClassLoader loader) {
+  /**
+   * Filters the loaded message. A later call may keep more, such as a directory of the server.
+   *
+   * @param main its class loader has the program's classes; null if it is unknown
+   */
+  void filter(TextFilter filter, Thread main) {
     if (saved.length == 2) {
+      ClassLoader loader = main == null ? null : Overridable.contextLoaderOf(main);
       List<StackTraceElement> frames =
           List.of(saved[0].split(" ", -1)).stream()
               .map(name -> new StackTraceElement(name, "", null, 0))
