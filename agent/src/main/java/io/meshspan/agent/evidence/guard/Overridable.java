@@ -1,5 +1,7 @@
 package io.meshspan.agent.evidence.guard;
 
+import java.lang.reflect.Proxy;
+
 /** A public method without parameters, which a subclass may override. Keeps no class alive. */
 public final class Overridable extends ClassValue<Class<?>> {
   private static final Overridable ID = new Overridable("getId");
@@ -23,7 +25,9 @@ public final class Overridable extends ClassValue<Class<?>> {
 
   public static boolean isOfJdk(Class<?> type) {
     String module = type.getModule().getName();
-    return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+    return module != null
+        && (module.startsWith("java.") || module.startsWith("jdk."))
+        && !Proxy.isProxyClass(type); // it is in a module jdk.proxyN, and calls the application
   }
 
   /** The thread's ID, or a substitute that is larger than any. */

@@ -1,12 +1,12 @@
 package io.meshspan.agent.evidence.resource;
 
-import java.util.function.DoubleSupplier;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.agent.evidence.thread.BusiestThread;
 import io.meshspan.api.runtime.ShortageScope;
 import io.meshspan.api.runtime.ShortageSign;
 import io.meshspan.api.runtime.ShortageSpan;
+import java.util.function.DoubleSupplier;
 import java.util.function.UnaryOperator;
 
 /** The past of one probe, and whether it shows a shortage. Times are in seconds. */

@@ -1,7 +1,5 @@
 package io.meshspan.agent.evidence.resource;
 
-import java.util.function.LongSupplier;
-import java.util.function.DoubleSupplier;
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.TextFilter;
@@ -15,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /** Reads the probes that are due, and reports shortages and the use of resources. */
 public final class ResourceSource implements EvidenceSource {

@@ -188,7 +188,9 @@ final class ResourceSourceTest {
 
   @Test
   void theRealFilesAreUnderstood() throws IOException {
-    source = new ResourceSource(new WholeText(), Path.of("/proc"), () -> false, () -> second * 1_000_000_000);
+    source =
+        new ResourceSource(
+            new WholeText(), Path.of("/proc"), () -> false, () -> second * 1_000_000_000);
     runUntil(35);
     assertThat(reports.get("").get("names"))
         .asInstanceOf(LIST)
