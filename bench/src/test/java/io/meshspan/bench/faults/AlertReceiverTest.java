@@ -51,7 +51,11 @@ final class AlertReceiverTest {
                 FindingKinds.ofBuild(),
                 new Scheduler(clock))) {
       current =
-          Stream.of(hint, open("silent", "a", 11), open("silent", "b", 12), open("scarce-resource", "c", 13))
+          Stream.of(
+                  hint,
+                  open("silent", "a", 11),
+                  open("silent", "b", 12),
+                  open("scarce-resource", "c", 13))
               .map(FindingJson::read)
               .toList();
       alerting.start(receiver.config(), URI.create("http://127.0.0.1"), Optional.empty());

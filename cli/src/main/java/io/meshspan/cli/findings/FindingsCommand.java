@@ -188,8 +188,7 @@ public final class FindingsCommand implements Callable<Integer> {
                     : "see the errors above"));
       }
       List<Finding> findings = replay.run();
-      Silences silences =
-          Silences.open(Clock.systemUTC(), Optional.empty()).with(chosen);
+      Silences silences = Silences.open(Clock.systemUTC(), Optional.empty()).with(chosen);
       return new SummaryJson(findings, replay.coverage())
           .write(findings, silences.silencedBy(findings), chosen.rules(), mesh);
     } catch (OutOfMemoryError e) {

@@ -2,13 +2,13 @@ package io.meshspan.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.diagnosis.incident.Incident;
-import java.util.ArrayList;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -147,7 +147,8 @@ final class ShortagesTest {
     assertThat(finding.isOpen() && !finding.report().isHint()).isTrue();
     assertThat(Scene.seconds(finding.foundAt())).isLessThan(200);
     assertThat(finding.report().sentence())
-        .matches("On (store-1, .* 990 B .* short on store-2|store-2, .* 920 B .* short on store-1).");
+        .matches(
+            "On (store-1, .* 990 B .* short on store-2|store-2, .* 920 B .* short on store-1).");
   }
 
   @ParameterizedTest

@@ -128,7 +128,8 @@ final class AlertTracker {
     Set<Long> below = new HashSet<>();
     for (Finding each : findings) {
       boolean isNew = each.id() > lastId || belowThreshold.contains(each.id());
-      boolean isDue = each.isOpen() || (isNew && each.alertsByItself(silenced) && !each.isWithdrawn());
+      boolean isDue =
+          each.isOpen() || (isNew && each.alertsByItself(silenced) && !each.isWithdrawn());
       if (isDue && each.report().confidence().compareTo(threshold) < 0) {
         if (each.isOpen()) {
           below.add(each.id());

@@ -114,9 +114,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
         new HeartbeatExchange(
             documents, interruptions, store.canStore(), store.writeDelay(), scheduler::now);
     this.silenceStore = new SharedSilences(documents, scheduler.clock());
-    this.silences =
-        new Silences(scheduler.clock(), silenceStore)
-            .with(settings);
+    this.silences = new Silences(scheduler.clock(), silenceStore).with(settings);
     this.nodes = new SharedNodes(documents);
     this.processes =
         new SharedProcesses(

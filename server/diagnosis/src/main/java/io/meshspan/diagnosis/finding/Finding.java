@@ -1,8 +1,8 @@
 package io.meshspan.diagnosis.finding;
 
-import java.util.Set;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**

@@ -1,16 +1,16 @@
 package io.meshspan.diagnosis.incident;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

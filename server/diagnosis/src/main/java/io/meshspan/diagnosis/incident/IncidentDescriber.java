@@ -72,7 +72,7 @@ public final class IncidentDescriber {
         comparing((Finding each) -> each.id() == root.id())
             .thenComparing(this::severityOf)
             .thenComparing(Finding::isOpen);
-    List<Finding> ranked = 
+    List<Finding> ranked =
         incident.current(incident.decisive()).sorted(relevance.reversed()).toList();
     FindingNames names = new FindingNames(root.report());
     String nextStep = nextStep(root, names);

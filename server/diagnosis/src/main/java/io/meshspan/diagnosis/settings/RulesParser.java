@@ -4,10 +4,10 @@ import static io.meshspan.diagnosis.settings.InvalidSettingsException.quote;
 
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Severity;
-import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.support.Quantity;
 import io.meshspan.diagnosis.support.Wildcards;
 import io.meshspan.model.names.KindNames;

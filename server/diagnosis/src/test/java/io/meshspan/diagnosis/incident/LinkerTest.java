@@ -3,7 +3,6 @@ package io.meshspan.diagnosis.incident;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.IntStream;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
@@ -20,6 +19,7 @@ import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis.score;
 
-import java.util.stream.Stream;
 import io.meshspan.diagnosis.Playback;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one incident said over time, and when it fired. Times are seconds of the recording.

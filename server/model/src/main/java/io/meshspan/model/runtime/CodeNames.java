@@ -6,10 +6,11 @@ import java.util.regex.Pattern;
 public final class CodeNames {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}]+");
 
-  /** What the compilers of Java, Scala and Kotlin add to the name of a lambda's enclosing method. */
+  /**
+   * What the compilers of Java, Scala and Kotlin add to the name of a lambda's enclosing method.
+   */
   private static final Pattern LAMBDA =
-      Pattern.compile(
-          "\\.(?:(?:lambda|\\$anonfun)\\$([^$.]+)\\$|([^$.]+)\\$lambda[$-])[^.]*$");
+      Pattern.compile("\\.(?:(?:lambda|\\$anonfun)\\$([^$.]+)\\$|([^$.]+)\\$lambda[$-])[^.]*$");
 
   private static final int MAX_NAME = 80;
 

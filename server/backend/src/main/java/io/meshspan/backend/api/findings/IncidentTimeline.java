@@ -1,6 +1,5 @@
 package io.meshspan.backend.api.findings;
 
-import io.meshspan.diagnosis.incident.Incident;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.backend.api.endpoint.NotFoundException;
@@ -11,6 +10,7 @@ import io.meshspan.diagnosis.finding.FindingJson;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.runtime.ProcessEvent;
@@ -126,7 +126,8 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
     MeshId mesh = report.mesh();
     List<String> nodes = report.nodes().distinct().limit(MAX_NODES).toList();
     Optional<TraceId> trace = report.evidence().stream().map(SpanRef::trace).findFirst();
-    Entry began = new Entry(beganAt, Type.BEGAN, mesh, nodes, report.title(), report.sentence(), trace);
+    Entry began =
+        new Entry(beganAt, Type.BEGAN, mesh, nodes, report.title(), report.sentence(), trace);
     into.put(began, began);
     long until = finding.until().orElse(0);
     if (until - report.since() >= Times.SECOND) {
@@ -205,7 +206,9 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
    */
   private static List<Entry> shortened(Collection<Entry> all) {
     List<Entry> sorted =
-        all.stream().sorted(Comparator.comparingLong(Entry::at).thenComparing(Entry::type)).toList();
+        all.stream()
+            .sorted(Comparator.comparingLong(Entry::at).thenComparing(Entry::type))
+            .toList();
     Function<Entry, List<?>> series =
         each ->
             each.type() == Type.BEGAN || each.type() == Type.ENDED

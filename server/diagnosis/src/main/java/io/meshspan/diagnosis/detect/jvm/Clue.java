@@ -2,9 +2,9 @@ package io.meshspan.diagnosis.detect.jvm;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import io.meshspan.diagnosis.finding.report.Sentence;
 import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.report.Sentence;
 import io.meshspan.diagnosis.finding.report.Statement;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.CounterReport;

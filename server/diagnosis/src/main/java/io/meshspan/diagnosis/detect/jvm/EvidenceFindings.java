@@ -3,7 +3,6 @@ package io.meshspan.diagnosis.detect.jvm;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
-import java.util.Optional;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
@@ -17,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

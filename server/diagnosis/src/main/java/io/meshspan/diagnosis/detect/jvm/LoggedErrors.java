@@ -130,7 +130,9 @@ final class LoggedErrors {
         new Weight(Role.FAULT, Weight.Strength.HIGH, Weight.Novelty.NEW, 0),
         Clue.Severity.NOTE,
         false,
-        names -> (names.size() == 1 ? Sentence.LOGGED_ERROR : Sentence.LOGGED_ERROR_BY_SEVERAL).with(names, what, count, length, series.text.quoted()),
+        names ->
+            (names.size() == 1 ? Sentence.LOGGED_ERROR : Sentence.LOGGED_ERROR_BY_SEVERAL)
+                .with(names, what, count, length, series.text.quoted()),
         series.text,
         series.span);
   }

@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.detect.jvm;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
-import io.meshspan.diagnosis.finding.report.Statement;
 import io.meshspan.diagnosis.detect.jvm.Clue.Severity;
 import io.meshspan.diagnosis.detect.jvm.Weight.Novelty;
 import io.meshspan.diagnosis.detect.jvm.Weight.Strength;
@@ -11,6 +10,7 @@ import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.report.Reporter;
 import io.meshspan.diagnosis.finding.report.Sentence;
+import io.meshspan.diagnosis.finding.report.Statement;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;

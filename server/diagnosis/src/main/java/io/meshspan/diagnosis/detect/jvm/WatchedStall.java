@@ -137,11 +137,12 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
                 ? Sentence.WHOLE_POOL
                 : report.threads() > 1 ? Sentence.THREADS : Sentence.THREAD;
 
-    return (names.size() > 1 ? Sentence.STALLED_ON_SEVERAL : Sentence.STALLED).with(
-        threads.with(names, CodeNames.line(report.thread(), 80), report.threads()),
-        report.doing(),
-        Duration.ofNanos(Math.max(SECOND, length())),
-        report.aboutOwner());
+    return (names.size() > 1 ? Sentence.STALLED_ON_SEVERAL : Sentence.STALLED)
+        .with(
+            threads.with(names, CodeNames.line(report.thread(), 80), report.threads()),
+            report.doing(),
+            Duration.ofNanos(Math.max(SECOND, length())),
+            report.aboutOwner());
   }
 
   private long length() {

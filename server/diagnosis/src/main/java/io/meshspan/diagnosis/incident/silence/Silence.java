@@ -1,9 +1,9 @@
 package io.meshspan.diagnosis.incident.silence;
 
-import io.meshspan.diagnosis.finding.FindingMatcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import java.time.Instant;
 
 /**

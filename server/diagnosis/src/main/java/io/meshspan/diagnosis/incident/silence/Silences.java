@@ -1,17 +1,15 @@
 package io.meshspan.diagnosis.incident.silence;
 
-import io.meshspan.diagnosis.settings.SettingsSource;
-import io.meshspan.diagnosis.settings.RuleSettings;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.incident.IncidentDescriber;
-import io.meshspan.diagnosis.finding.Subject;
-import java.util.Set;
-import java.util.Objects;
-import io.meshspan.diagnosis.finding.FindingMatcher;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingMatcher;
+import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.incident.IncidentDescriber;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.RuleSettings;
+import io.meshspan.diagnosis.settings.SettingsSource;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +18,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -182,6 +182,7 @@ public final class Silences {
     return first.filter(
         any ->
             !isOfNodes
-                || parts.allMatch(part -> silences.stream().anyMatch(it -> it.matcher().test(part))));
+                || parts.allMatch(
+                    part -> silences.stream().anyMatch(it -> it.matcher().test(part))));
   }
 }

@@ -3,10 +3,10 @@ package io.meshspan.diagnosis.incident.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.store.node.MeshId;
