@@ -34,7 +34,7 @@ record Activity(
     return new Activity(state, stack, owner, start, end, end - start);
   }
 
-  /** A share of its time, spent in that way. */
+  /** Returns a share of this activity, with another type. */
   Activity part(ActivityType type, double share) {
     ShortStack place = new ShortStack(type, function(), stack == null ? "" : stack.text());
     return new Activity(state, place, owner, from, until, (long) (share * (double) nanos));

@@ -214,7 +214,7 @@ final class SpanProfile {
             .sum();
     long cpuTime = now.cpuTime.estimate(running);
     long allocated = now.allocated.estimate(running);
-    runnable.divide(all, cpuTime).stream()
+    runnable.splitCpuWait(all, cpuTime).stream()
         .filter(each -> each.from() < duration && Activity.seconds(each.nanos()) > 0)
         .sorted(Comparator.comparingLong(Activity::nanos).reversed())
         .limit(Math.max(0, Math.min(MAX_EVENTS, maxEvents)))

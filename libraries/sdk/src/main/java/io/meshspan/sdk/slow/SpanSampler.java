@@ -65,7 +65,7 @@ final class SpanSampler {
     processCpuTime = threads.processCpuTime();
     double cores =
         before < 0 ? MAX_SAMPLES : (double) (processCpuTime - before) / (double) interval;
-    long maxAge = contexts.completeFor() - interval; // the spans' clocks are not quite ours
+    long maxAge = contexts.completeFor() - interval; // allows for clock skew
     Map<String, SlowSpan> slow = findSlow(open, interval);
     if (!slow.isEmpty()) {
       findThreads(slow);

@@ -69,7 +69,7 @@ public final class ThreadContexts implements ContextStorage {
     return !isStrict && INSTALLED.compareAndSet(null, ours) ? ours : storage;
   }
 
-  /** Null until a context is used, and for good if that preceded {@link #install}. */
+  /** Null until a context is used, and permanently if that preceded {@link #install}. */
   static ThreadContexts installed() {
     return INSTALLED.get();
   }
@@ -92,7 +92,7 @@ public final class ThreadContexts implements ContextStorage {
     return isThreadLocal;
   }
 
-  /** For how many nanoseconds every thread that has attached a context has got a slot. */
+  /** Nanoseconds since a thread was last refused a slot. */
   long completeFor() {
     Long time = refusedAt;
     return time == null ? Long.MAX_VALUE : clock.getAsLong() - time;

@@ -32,7 +32,7 @@ final class CatalogueTest {
   /** Attributes and metrics with the prefix of a setting. */
   private static final Pattern OTHER =
       Pattern.compile(
-          "otel\\.(scope|event|status_|dropped_|component|sdk\\.(?!disabled)).*|meshspan\\.(exporter|reason|span\\.open).*");
+          "otel\\.(scope|event|status_|dropped_|component|sdk\\.(?!disabled)).*|meshspan\\.(exporter|reason|span\\.open|slow_span\\.sampler).*");
 
   @Test
   void everySettingThatTheSdksCodeNamesIsDescribed() throws IOException {
