@@ -161,7 +161,7 @@ public final class ExitReporter {
   private void filter() {
     try {
       if (report.end().error() != null) {
-        if (report.end().reason() == ExitReason.HALT) {
+        if (report.end().reason() == ExitReason.HALT && !halt.leavesTime(LAST_POLL_NANOS)) {
           report.saveTo(previous);
         }
         if (!isRepeatedHalt) {
