@@ -257,6 +257,7 @@ groups:
     severity: critical
     follows: [downtime, isolation, no-consensus]
     lag: 60
+    builds_up: true
     title: Vote missed quorum
     brief: A vote ended without reaching quorum.
     check: Find out which members did not vote.

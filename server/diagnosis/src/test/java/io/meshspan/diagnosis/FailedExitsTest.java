@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class FailedExitsTest {
   private final Jvms jvms = Jvms.running(List.of("store-1", "store-3"));
@@ -25,30 +23,6 @@ final class FailedExitsTest {
     assertThat(finding.report().isHint()).isFalse();
     assertThat(Scene.seconds(finding.foundAt())).isLessThan(112);
     assertThat(Scene.seconds(finding.until().orElseThrow())).isBetween(400.0, 440.0);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "java.io.IOException, IOException: Unknown format",
-    "java.net.BindException, BindException"
-  })
-  void aCrashLoopKeepsTheMessageThatALaterExitOfTheSameTypeLacks(String type, String error) {
-    jvms.failedStart("store", "new", 110).with("runtime.node.expected", "store-4").add();
-    jvms.scene.restart("store");
-    jvms.scene
-        .span("store", "runtime.exit", 120)
-        .with("runtime.exit.reason", "halt")
-        .with("process.exit.code", 1)
-        .with("exception.type", type)
-        .with("runtime.uptime", 3)
-        .with("runtime.launch.id", "new")
-        .with("runtime.node.pending", true)
-        .with("runtime.node.expected", "store-4")
-        .add();
-
-    assertThat(jvms.only("failed-start store-4").report().sentence())
-        .contains("2 exits")
-        .endsWith("last error: " + error);
   }
 
   @Test

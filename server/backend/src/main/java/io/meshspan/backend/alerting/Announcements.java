@@ -44,7 +44,7 @@ final class Announcements {
             && !now.findingKey().stable().equals(before.findingKey().stable());
     boolean hasChanged =
         !now.kind().equals(before.kind())
-            || !now.subjects().equals(before.subjects())
+            || !now.findingKey().stable().equals(before.findingKey().stable())
             || now.confidence() != before.confidence()
             || current.noDataSince().isPresent() != root.noDataSince().isPresent();
     root = current;

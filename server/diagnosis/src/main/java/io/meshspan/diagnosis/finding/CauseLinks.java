@@ -107,7 +107,7 @@ public final class CauseLinks {
     }
   }
 
-  private Finding rootOf(Finding finding) {
+  Finding rootOf(Finding finding) {
     return chainOf(finding).reduce((effect, cause) -> cause).orElseThrow();
   }
 

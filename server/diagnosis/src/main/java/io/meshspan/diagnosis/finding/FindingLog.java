@@ -271,12 +271,14 @@ public final class FindingLog {
   /** The same symptom may have another culprit, which is known only after the explainer has run. */
   private void separateIfUnrelated(long id, Finding earlier) {
     Finding later = all.get(id);
-    if (later != null
-        && later.cause().isEmpty()
-        && later.incident() == earlier.incident()
-        && !later.report().findingKey().isAbsence()
-        && !later.culprits().containsAll(earlier.culprits())) {
-      links.unlink(later);
+    if (later == null || later.incident() != earlier.incident() || keyOf(later).isAbsence()) {
+      return;
+    }
+    Finding root = links.rootOf(later);
+    if (root.equals(later)
+        ? !later.culprits().containsAll(earlier.culprits())
+        : root.report().since() > endOf(earlier)) {
+      links.unlink(root);
     }
   }
 

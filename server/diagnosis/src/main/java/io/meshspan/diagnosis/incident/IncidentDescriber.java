@@ -64,7 +64,7 @@ public final class IncidentDescriber {
         kind.role() == Role.HARM && !hasCulprit && !REASON.matcher(incident.rootCause()).find();
     Optional<Note.Advice> advice =
         root.notes(Note.Type.CAUSE).flatMap(it -> it.advice().stream()).findFirst();
-    // A user has written her kind's title and next step for her own system.
+    // A custom kind keeps its own title and next step.
     boolean isBuiltIn = FindingKinds.ofBuild().byName().containsKey(kind.name());
     boolean hidesSymptom =
         kind.role() == Role.HARM && !incident.rootCause().equals(root.report().sentence());

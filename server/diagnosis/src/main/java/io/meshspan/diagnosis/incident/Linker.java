@@ -62,11 +62,12 @@ public final class Linker {
   /** Compares only the pairs in which a finding has changed, as there may be a thousand. */
   public void link(long now) {
     Set<Long> changed = new HashSet<>(links.takeChanged());
-    changed.addAll(unsettled);
-    unsettled.clear();
     topology
         .update(key -> log.latest(key).isPresent())
         .forEach(key -> log.latest(key).ifPresent(each -> changed.add(each.id())));
+    Set<Long> changedCauses = Set.copyOf(changed);
+    changed.addAll(unsettled);
+    unsettled.clear();
     if (changed.isEmpty()) {
       return;
     }
@@ -86,18 +87,25 @@ public final class Linker {
         .forEach(
             each -> {
               boolean isChanged =
-                  changed.contains(each.id()) || changed.contains(each.cause().orElse(0));
+                  changed.contains(each.id()) || changedCauses.contains(each.cause().orElse(0));
               link(each, isChanged ? all : changedOnes);
               handOver(each, all);
             });
   }
 
   private void link(Finding effect, List<Finding> candidates) {
-    Optional<Link> present = links.causeOf(effect).flatMap(each -> linkOf(each, effect));
+    Optional<Finding> cause = links.causeOf(effect);
+    Optional<Link> present = cause.flatMap(each -> linkOf(each, effect));
+    // What was handed over does not return to a cause that had ended before its successor began.
+    long notBefore = cause.map(each -> each.report().since()).orElse(Long.MIN_VALUE);
     Optional<Link> better =
         candidates.stream()
             .flatMap(each -> linkOf(each, effect).stream())
-            .filter(each -> present.isEmpty() || replaces(each, present.get(), effect))
+            .filter(
+                each ->
+                    present.isPresent()
+                        ? replaces(each, present.get(), effect)
+                        : each.route() == Route.TRACED || log.endOf(each.cause()) >= notBefore)
             .filter(
                 each -> each.route() == Route.TRACED || !links.descendsFrom(each.cause(), effect))
             .min(BEST_FIRST);

@@ -2,7 +2,7 @@ package io.meshspan.diagnosis.topology;
 
 /** How a fault gets from one finding to another, from the closest route to the farthest. */
 public enum Route {
-  /** Traces show that the bad requests of one pass through the other, or one warned of it. */
+  /** Traces show that the bad requests of one pass through the other, or a shortage preceded it. */
   TRACED,
   /** Both are about the same subject, or share a node. */
   SAME_PLACE,

@@ -259,5 +259,22 @@ final class LinkerTest {
     IntStream.range(crashAt + 4, harmUntil).forEach(this::evaluate);
 
     assertThat(causeOf(harm).orElseThrow().nodes()).containsExactly(culprit);
+    end(on("c", "kill"), harmUntil);
+    evaluate(harmUntil);
+    end(harm, harmUntil + 1);
+    evaluate(harmUntil + 1);
+    assertThat(causeOf(harm).orElseThrow().nodes()).as("once all ended").containsExactly(culprit);
+  }
+
+  @Test
+  void aNewFaultDoesNotTakeOverTheIncidentOfASymptomThatItBringsBack() {
+    FindingKey harm = find(onCluster("no-leader"), 100, 105);
+    end(harm, 110);
+    FindingKey crash = find(on("c", "kill"), 140, 142);
+
+    find(harm, 141, 145);
+
+    assertThat(causeOf(harm)).contains(crash);
+    assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 2L, 2L);
   }
 }

@@ -25,7 +25,7 @@ final class CounterClues implements ClueSource {
   private static final double MIN_BYTES = 2e8;
 
   /** A server may take a minute to start, and its clients another to begin their work. */
-  private static final long TAKING_UP_WORK = 2 * MINUTE;
+  private static final long WARM_UP = 2 * MINUTE;
 
   private final NodeEvidence node;
   private final BoundedMap<String, WatchedCounter> unusual;
@@ -69,7 +69,7 @@ final class CounterClues implements ClueSource {
     }
     if (report.standsOut()) {
       if (report.usual() == 0
-          && at < node.startedAt() + TAKING_UP_WORK
+          && at < node.startedAt() + WARM_UP
           && !SpanFields.of(span).text(AttributeNames.RUNTIME_COUNTER_DECLARED).equals("true")) {
         initial.put(report.name(), WatchedCounter.after(null, node, report, ref), at);
       }

@@ -99,9 +99,10 @@ final class EvidenceFindings {
 
   /** The open finding, if any, that one of these nodes has run out of a resource. */
   private Optional<FindingKey> exhaustionOf(List<Clue> same) {
-    return Stream.concat(
-            same.stream().map(each -> each.node().findingKey(KindNames.EXHAUSTED_RESOURCE)),
-            Stream.of(service.findingKey(KindNames.EXHAUSTED_RESOURCE)))
+    return same.stream()
+        .flatMap(each -> each.node().clues().stream())
+        .filter(each -> each.kind().equals(KindNames.EXHAUSTED_RESOURCE))
+        .flatMap(this::possibleKeysOf)
         .filter(reporter::isOpen)
         .findFirst();
   }
@@ -130,10 +131,14 @@ final class EvidenceFindings {
 
   /** A hint that has joined an open incident would otherwise end while its evidence goes on. */
   private boolean isOpenConsequence(Clue clue) {
-    return Stream.of(clue.node().findingKey(clue.kind()), service.findingKey(clue.kind()))
+    return possibleKeysOf(clue)
         .filter(key -> leads(clue, key))
         .flatMap(key -> reporter.causeChain(key).stream().skip(1))
         .anyMatch(cause -> reporter.isOpen(cause.findingKey()));
+  }
+
+  private Stream<FindingKey> possibleKeysOf(Clue clue) {
+    return Stream.of(clue.node().findingKey(clue.kind()), service.findingKey(clue.kind()));
   }
 
   /** The same evidence on several nodes is one finding about their service, until it is over. */

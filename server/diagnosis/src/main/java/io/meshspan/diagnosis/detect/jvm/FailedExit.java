@@ -10,7 +10,6 @@ import io.meshspan.diagnosis.finding.report.Statement;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.ExitReport;
-import io.meshspan.model.runtime.MessageText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,26 +53,12 @@ record FailedExit(
                     && report.at() - report.uptimeNanos() - each.report.at() < MAX_BACKOFF);
     return new FailedExit(
         node,
-        series.map(each -> each.withKnownError(report)).orElse(report),
+        report,
         series.map(each -> each.failedStarts).orElse(0) + (isEarly ? 1 : 0),
         series.map(FailedExit::since).orElse(report.at()),
         !isEarly || node.hasStarted(),
         node.isPending(),
         span);
-  }
-
-  /** A halt may leave no time for the message, which an earlier exit of the crash loop had. */
-  private ExitReport withKnownError(ExitReport next) {
-    MessageText bare = new MessageText("", report.lastError().exceptionType(), "");
-    return next.lastError().equals(bare) && next.function().equals(report.function())
-        ? new ExitReport(
-            next.at(),
-            next.reason(),
-            next.code(),
-            next.function(),
-            next.uptimeNanos(),
-            report.lastError())
-        : next;
   }
 
   /** Whether a later process has run for clearly longer. */
