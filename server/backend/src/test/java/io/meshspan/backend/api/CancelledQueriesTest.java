@@ -142,7 +142,8 @@ final class CancelledQueriesTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
-              if (Set.of("withWarnings", "sum", "sample").contains(method.getName())) {
+              if (Set.of("withWarnings", "withPermit", "sum", "sample")
+                  .contains(method.getName())) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
               }
               boolean isScan = Set.of("scan", "observe", "calls").contains(method.getName());

@@ -88,7 +88,7 @@ final class StreamingQuerierTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
-              if (Set.of("withWarnings", "sum", "count").contains(method.getName())) {
+              if (Set.of("withWarnings", "withPermit", "sum", "count").contains(method.getName())) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
               }
               try {

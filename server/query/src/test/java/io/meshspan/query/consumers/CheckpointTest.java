@@ -65,9 +65,7 @@ final class CheckpointTest {
               if (method.getName().equals("observe")) {
                 reads.add(((SpanProjection) arguments[0]).range());
               }
-              return method.getName().equals("withWarnings")
-                  ? proxy
-                  : method.invoke(store, arguments);
+              return method.getName().startsWith("with") ? proxy : method.invoke(store, arguments);
             });
   }
 

@@ -54,7 +54,7 @@ final class SampledHeatmapTest implements QueryClient {
             getClass().getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("withWarnings")) {
+              if (method.getName().startsWith("with")) {
                 return proxy;
               } else if (!method.getName().equals("sum")) {
                 return method.invoke(store, arguments);

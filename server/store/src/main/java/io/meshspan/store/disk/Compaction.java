@@ -123,11 +123,11 @@ final class Compaction {
   void expire() {
     lock.lock();
     try {
-      Map<Boolean, List<Segment>> byIsOfRecords =
+      Map<Boolean, List<Segment>> byType =
           snapshot.get().segments().stream()
               .collect(Collectors.partitioningBy(Compaction::isOfRecords));
-      replace(expired(byIsOfRecords.get(false), retention.bytes()), List.of());
-      replace(expired(byIsOfRecords.get(true), LogSpans.shareOf(retention.bytes())), List.of());
+      replace(expired(byType.get(false), retention.bytes()), List.of());
+      replace(expired(byType.get(true), LogSpans.shareOf(retention.bytes())), List.of());
     } finally {
       lock.unlock();
     }
@@ -152,7 +152,7 @@ final class Compaction {
     return StoreFiles.isOfRecords(segment.path());
   }
 
-  /** Segments can be merged if this is equal. */
+  /** Segments with the same key can be merged. */
   private static String groupOf(Segment segment) {
     return segment.path().getParent()
         + "/"

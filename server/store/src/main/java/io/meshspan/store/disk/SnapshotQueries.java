@@ -74,6 +74,7 @@ abstract class SnapshotQueries implements SpanStore {
       return LongStream.concat(
               now.memTables().stream().flatMapToLong(memTable -> memTable.earliestStart().stream()),
               now.segments().stream()
+                  .filter(segment -> !StoreFiles.isOfRecords(segment.path()))
                   .flatMap(segment -> segment.starts().stream())
                   .mapToLong(TimeRange::startEpochNanos))
           .min();

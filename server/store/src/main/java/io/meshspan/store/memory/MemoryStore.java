@@ -212,10 +212,10 @@ public final class MemoryStore implements SpanStore {
 
   @Override
   public OptionalLong earliestStart() {
-    Map.Entry<TracePosition, StoredTrace> last = newestFirst.lastEntry();
-    return last == null
-        ? OptionalLong.empty()
-        : OptionalLong.of(last.getValue().trace().startEpochNanos());
+    return newestFirst.descendingMap().values().stream()
+        .flatMap(each -> LogSpans.without(each.trace().spans()).stream().limit(1))
+        .mapToLong(Span::startEpochNanos)
+        .findFirst();
   }
 
   @Override

@@ -195,4 +195,18 @@ final class LogQuotaTest {
       }
     }
   }
+
+  @Test
+  void aRecordThatOutlivesItsSpanDoesNotCountAsTheOldestSpan() throws IOException {
+    DiskStoreOptions options = DiskStoreOptions.standard().memTableSpans(1);
+    try (SpanStore memory = new MemoryStore(new StoreLimits(200, 9, LIMIT_BYTES));
+        DiskStore disk = TestStores.open(directory, options)) {
+      for (SpanStore store : List.of(memory, disk)) {
+        store.append(List.of(record(1, 1), span(2)));
+      }
+      await().until(() -> disk.snapshot().segments().size() == 2);
+
+      assertThat(List.of(memory, disk)).allMatch(it -> it.earliestStart().orElseThrow() == 1_002);
+    }
+  }
 }

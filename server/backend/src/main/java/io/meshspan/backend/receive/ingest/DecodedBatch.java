@@ -18,7 +18,7 @@ public final class DecodedBatch {
   /** Small beside any heap, and large enough that checks cost nothing. */
   private static final long CHECK_INTERVAL_BYTES = 1 << 19;
 
-  /** What storing a span takes beside the copies of its content. */
+  /** The store's index overhead for each span. */
   private static final long INDEX_BYTES = 256;
 
   /** The log and the memtable each copy the content, which is at most a message. */
@@ -33,6 +33,7 @@ public final class DecodedBatch {
   private final String items;
   private final ReceiveLimits limits;
   private long filtered;
+  private long discarded;
   private long heapBytes;
   private long nextCheck;
   private boolean isOutOfRoom;
@@ -66,10 +67,16 @@ public final class DecodedBatch {
       isOutOfRoom = !limits.hasRoom().test(toStore);
     }
     if (isOutOfRoom) {
+      discarded += spans.size() + 1;
       spans.clear();
     } else {
       spans.add(span);
     }
+  }
+
+  /** The number of valid spans, including those that a full heap has discarded. */
+  public long size() {
+    return spans.size() + discarded;
   }
 
   /** Must be called before the spans are used. */

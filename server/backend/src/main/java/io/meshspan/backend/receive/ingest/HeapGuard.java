@@ -23,7 +23,7 @@ public final class HeapGuard {
           .toList();
   private long nextCollection = System.nanoTime();
 
-  /** Whether these bytes fit. Before it says no, it collects garbage, unless it just has. */
+  /** Whether these bytes fit. Forces a GC before it refuses, within its limit for those. */
   public boolean hasRoom(long bytes) {
     return fits(bytes) || fitsAfterCollection(bytes);
   }

@@ -8,6 +8,9 @@ import io.meshspan.backend.receive.ingest.RejectedMessageException.Kind;
  * <p>Bytes are reserved as they arrive, so a client cannot block others by announcing a length.
  */
 public final class MessageBudget {
+  /** This fraction is kept for spans: a message of the default maximum size needs all the rest. */
+  private static final int SPANS_SHARE = 5;
+
   private final int maxMessageBytes;
   private final long onlyForSpans;
   private long freeBytes;
@@ -15,7 +18,7 @@ public final class MessageBudget {
   public MessageBudget(ReceiveLimits limits) {
     this.maxMessageBytes = limits.messageBytes();
     this.freeBytes = limits.inFlightBytes();
-    this.onlyForSpans = freeBytes - maxMessageBytes;
+    this.onlyForSpans = Math.min(freeBytes / SPANS_SHARE, freeBytes - maxMessageBytes);
   }
 
   /** Starts an empty reservation. */

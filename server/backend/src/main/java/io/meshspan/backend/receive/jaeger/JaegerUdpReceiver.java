@@ -126,7 +126,7 @@ public final class JaegerUdpReceiver implements AutoCloseable {
     try {
       ingest.store(bytes, () -> batch);
     } catch (RejectedMessageException e) {
-      counter.addRejectedSpans(RejectReason.NO_ROOM, batch.spans().size());
+      counter.addRejectedSpans(RejectReason.NO_ROOM, batch.size());
     }
   }
 

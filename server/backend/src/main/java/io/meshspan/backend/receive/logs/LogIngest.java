@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 
 /** Stores log records within their limits, and counts them by outcome. Thread-safe. */
 public final class LogIngest {
-  // Far above what real SDKs need.
+  private static final String SDK_NAME = "telemetry.sdk.name";
+
+  // Further services keep their records without flags.
   private static final int MAX_SDKS = 1_000;
   private static final int MAX_SDK_CHARS = 200;
 
@@ -70,7 +72,9 @@ public final class LogIngest {
    */
   private int removeUnsampled(List<Span> batch) {
     for (Span each : batch) {
-      if (each.flags() != 0 && !sdkOf(each).isEmpty() && sdksWithFlags.size() < MAX_SDKS) {
+      if (each.flags() != 0
+          && each.resource().text(SDK_NAME).isPresent()
+          && sdksWithFlags.size() < MAX_SDKS) {
         sdksWithFlags.add(sdkOf(each));
       }
     }
@@ -85,7 +89,7 @@ public final class LogIngest {
   }
 
   private static String sdkOf(Span record) {
-    return Stream.of("telemetry.sdk.name", "telemetry.sdk.language", "telemetry.sdk.version")
+    return Stream.of("service.name", SDK_NAME, "telemetry.sdk.version")
         .flatMap(key -> record.resource().text(key).stream())
         .map(text -> Texts.shortened(text, MAX_SDK_CHARS))
         .collect(Collectors.joining(" "));

@@ -82,7 +82,8 @@ final class StreamedMetricsTest {
             SpanStore.class.getClassLoader(),
             new Class<?>[] {SpanStore.class},
             (proxy, method, arguments) -> {
-              if (Set.of("withWarnings", "sum", "sample").contains(method.getName())) {
+              if (Set.of("withWarnings", "withPermit", "sum", "sample")
+                  .contains(method.getName())) {
                 return InvocationHandler.invokeDefault(proxy, method, arguments);
               }
               if (method.getName().equals("scan")) {

@@ -15,4 +15,12 @@ final class MessageBudgetTest {
         .isInstanceOf(RejectedMessageException.class);
     assertThatCode(() -> budget.open().growTo(20)).doesNotThrowAnyException();
   }
+
+  @Test
+  void logsPassWhileMostOfTheBudgetIsFree() throws RejectedMessageException {
+    MessageBudget budget = new MessageBudget(new ReceiveLimits(10, 10, 100));
+    budget.open().growTo(10);
+
+    assertThatCode(() -> budget.openForOtherSignal().growTo(10)).doesNotThrowAnyException();
+  }
 }
