@@ -6,8 +6,7 @@
 
 import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
-import {offerSignIn} from './parts/sign-in-notice.js';
-import {warn} from './parts/store-warnings.js';
+import {offerSignIn, warn} from './parts/store-warnings.js';
 
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
 /** @typedef {Interval & {mesh?: string}} Scope all meshes unless it names one */

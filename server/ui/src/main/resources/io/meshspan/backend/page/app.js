@@ -126,7 +126,6 @@ class MeshspanApp extends LitElement {
   render() {
     return html`
       <app-header .view=${this.view} .state=${readState(this.url, {})} @switch-zone=${this.switchZone} @show-help=${this.help}></app-header>
-      <sign-in-notice></sign-in-notice>
       <store-warnings></store-warnings>
       <main>${this.view ? this.modules.render('Loading', () => keyed(isUtc(), this.content))
         : html`<page-state heading="Page not found" .text=${this.url.pathname}><a href=${pathTo('/')}>Go to the overview</a></page-state>`}</main>

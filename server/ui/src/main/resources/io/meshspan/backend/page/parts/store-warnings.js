@@ -3,6 +3,7 @@ import {LitElement, html, css} from 'lit';
 import {base} from './base.js';
 
 /** @typedef {{kind: 'partial' | 'sampled', message: string}} Warning */
+/** @typedef {{title: string, url: string | null} | null} Refusal without a URL, its link reloads the page */
 
 const TITLES = {partial: 'Incomplete data.', sampled: 'Estimates.'};
 const CHANGED = 'meshspan-warnings';
@@ -21,7 +22,16 @@ export function warn(warnings, signal) {
   });
 }
 
-/** Says above every view that its data lacks a shard, or is sampled. */
+/** @type {Refusal} */
+let refusal = null;
+
+/** @param {Refusal} latest */
+export function offerSignIn(latest) {
+  refusal = latest;
+  window.dispatchEvent(new Event(CHANGED));
+}
+
+/** Says above every view that its data lacks a shard, is sampled, or is refused. */
 class StoreWarnings extends LitElement {
   static styles = [
     base,
@@ -29,6 +39,9 @@ class StoreWarnings extends LitElement {
       .notice {
         border-radius: 0;
         padding-inline: var(--s5);
+      }
+      a {
+        text-decoration: underline;
       }
     `,
   ];
@@ -48,6 +61,11 @@ class StoreWarnings extends LitElement {
   render() {
     const all = [...answers].flat();
     return html`<section aria-label="Warnings of the store" aria-live="polite">
+      ${refusal &&
+      html`<p class="notice failure" role="alert">
+        <strong>${refusal.title}.</strong>
+        <a href=${refusal.url ?? location.pathname + location.search} target="_self">Sign in again</a>
+      </p>`}
       ${Object.entries(TITLES).map(([kind, title]) => {
         const messages = new Set(all.filter(each => each.kind === kind).map(each => each.message));
         return messages.size === 0
