@@ -70,6 +70,7 @@ processors:
             - span.name == "runtime.status"
             - span.name == "runtime.message"
             - span.name == "runtime.thread_stall"
+            - span.name == "runtime.busy_thread"
             - span.name == "runtime.exit"
             - span.name == "runtime.counter"
             - span.name == "runtime.resources"

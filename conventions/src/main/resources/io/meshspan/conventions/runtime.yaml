@@ -724,7 +724,7 @@ groups:
         type: string
         strict: label
         brief: >-
-          What the settings belong to: jvm, server, cluster, or a type and a name.
+          What the settings belong to: jvm, libraries, server, cluster, or a type and a name.
         examples: [server, topic orders]
         java: scope
         stability: development
@@ -885,6 +885,40 @@ groups:
         requirement_level: opt_in
       - ref: runtime.lock.owner.stacktrace
         requirement_level: opt_in
+      - ref: runtime.process.kind
+        requirement_level: opt_in
+      - ref: runtime.node.pending
+        requirement_level: opt_in
+      - ref: runtime.node.expected
+        requirement_level: opt_in
+
+  - id: span.runtime.busy_thread
+    type: span
+    java: busyThread
+    span_kind: internal
+    stability: development
+    brief: >-
+      No thread of a pool has been idle for a while, so its next tasks wait. Reported every 30
+      seconds while that lasts.
+    note: >-
+      The threads may make progress, so this is no stall, and no finding. The activity and the stack
+      are the latest sample of one thread.
+    source: Gregg, Thinking Methodically about Performance, ACM Queue, 2012
+    attributes:
+      - ref: runtime.stall.activity
+        requirement_level: required
+      - ref: runtime.stall.time
+        requirement_level: required
+      - ref: thread.name
+        requirement_level: recommended
+      - ref: code.function.name
+        requirement_level: recommended
+      - ref: code.stacktrace
+        requirement_level: recommended
+      - ref: runtime.uptime
+        requirement_level: recommended
+      - ref: runtime.launch.id
+        requirement_level: recommended
       - ref: runtime.process.kind
         requirement_level: opt_in
       - ref: runtime.node.pending

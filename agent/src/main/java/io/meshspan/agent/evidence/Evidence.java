@@ -60,7 +60,7 @@ public final class Evidence {
   private final LogSource logs;
   private final ThreadSource threads;
   private final JvmSettings settings;
-  private final TcpSource tcp = new TcpSource(Path.of("/proc/self"), System::nanoTime);
+  private final TcpSource tcp;
   private final List<EvidenceSource> sources = new ArrayList<>();
   private final ReportQueue reports = new ReportQueue();
   private final Set<Object> failed = new HashSet<>();
@@ -93,6 +93,7 @@ public final class Evidence {
     logs = new LogSource(filter, copies, files, host::currentSpan);
     settings = new JvmSettings(this::wantsSettings, host::isStrict);
     threads = new ThreadSource(filter);
+    tcp = new TcpSource(Path.of("/proc/self"), System::nanoTime, names::addOwnAddress);
     if (isOn(host, LOGS)) {
       sources.add(logs);
     }
@@ -319,7 +320,7 @@ public final class Evidence {
     public void pollLogs() {
       if (sources.contains(logs)) {
         synchronized (logs) {
-          logs.poll(System.nanoTime(), reports::add);
+          logs.pollAtExit(System.nanoTime(), reports::add);
         }
       }
     }

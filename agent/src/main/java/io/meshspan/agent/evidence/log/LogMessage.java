@@ -17,6 +17,11 @@ import java.util.stream.Stream;
 /** Counts one message's events. Any thread adds to it; the rest is for the polling thread. */
 final class LogMessage {
   private static final long STACK_PERIOD = SECONDS.toNanos(300);
+
+  /** Information that recurs more often than this, without a pause of that length, is routine. */
+  private static final int MAX_RARE_REPORTS = 3;
+
+  private static final long RARE_PERIOD = SECONDS.toNanos(1800);
   private static final FilteredException NO_EXCEPTION = new FilteredException("", "", "");
 
   /** An unfiltered event, held until the next poll. */
@@ -54,6 +59,7 @@ final class LogMessage {
   private long reportedTotal;
   private long reportedAt;
   private long stackAt;
+  private int rareReports;
   private boolean hasEndedThread;
   private String id;
   private String text;
@@ -86,16 +92,19 @@ final class LogMessage {
     Batch batch = pending.getAndSet(null);
     if (batch != null) {
       total += batch.count;
+      rareReports = batch.firstAt - series.lastAt > RARE_PERIOD ? 0 : rareReports;
       series = series.add(batch.count, batch.firstAt, batch.lastAt);
     }
     return batch != null;
   }
 
-  boolean isDue(long now) {
+  /** Plain information that has not repeated is due only if it came after {@code steadyAt}. */
+  boolean isDue(long now, long steadyAt) {
     if (total == reportedTotal || hasEndedThread) {
       return hasEndedThread;
     } else if (series != reportedSeries) {
-      return !key.isPlainInfo() || series.isEstablished();
+      boolean isRare = rareReports < MAX_RARE_REPORTS && series.lastAt - steadyAt > 0;
+      return !key.isPlainInfo() || series.isEstablished() || isRare;
     }
     long age = now - series.since;
     boolean isRoutine = key.level() == MessageLevel.INFO && age > SECONDS.toNanos(300);
@@ -112,6 +121,9 @@ final class LogMessage {
           case INFO -> 2;
         };
     int byAge = now - series.since < SECONDS.toNanos(60) ? 3 : 6;
+    if (key.isPlainInfo() && !series.isEstablished()) {
+      return byLevel + 2; // the diagnosis needs new series that repeat, and not these
+    }
     return byLevel + (series != reportedSeries || hasEndedThread ? 0 : byAge);
   }
 
@@ -167,6 +179,7 @@ final class LogMessage {
     LogReport report = new LogReport(id, key, origin, text, thread, sent, counts, ages, span);
     stackAt = sent.stacktrace().isEmpty() ? stackAt : now;
     exception = withoutStack();
+    rareReports += series == reportedSeries || series.isEstablished() ? 0 : 1;
     reportedSeries = series;
     reportedTotal = total;
     reportedAt = now;

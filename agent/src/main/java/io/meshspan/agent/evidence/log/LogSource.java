@@ -99,6 +99,12 @@ public final class LogSource implements EvidenceSource {
     infos.poll(now, filter, reports);
   }
 
+  /** Polls before an exit, which must not wait for the filter to read its farewell messages. */
+  public void pollAtExit(long now, Consumer<EvidenceReport> reports) {
+    infos.expectBurst(now);
+    poll(now, reports);
+  }
+
   /** The last warnings and errors of the last two minutes, oldest first. */
   public List<LoggedError> recentErrors() {
     return recentErrors.expire(clock.getAsLong());

@@ -28,6 +28,9 @@ final class MessageTable {
   /** After this time without an event or a report, the table is read only once in as long. */
   private static final long QUIET_NANOS = 30_000_000_000L;
 
+  /** A start or a shutdown logs information at many call sites, for up to this long. */
+  private static final long BURST_NANOS = 60_000_000_000L;
+
   private final NavigableMap<MessageKey, LogMessage> messages =
       new ConcurrentSkipListMap<>(MessageKey.ORDER);
   private final double reportsPerSecond;
@@ -35,6 +38,7 @@ final class MessageTable {
   private double tokens = BURST;
   private long polledAt;
   private long turn;
+  private long steadyAt;
   private volatile long usedAt;
 
   MessageTable(double reportsPerSecond, ClassFiles files, long now) {
@@ -42,6 +46,12 @@ final class MessageTable {
     this.reportsPerSecond = reportsPerSecond;
     usedAt = now;
     polledAt = now;
+    expectBurst(now);
+  }
+
+  /** For a while, reports only the information that repeats. */
+  void expectBurst(long now) {
+    steadyAt = now + BURST_NANOS;
   }
 
   /** Finds or adds a message. Returns null if the table is full. */
@@ -68,7 +78,7 @@ final class MessageTable {
     List<LogMessage> idle = new ArrayList<>();
     for (LogMessage message : messages.values()) {
       boolean hasEvents = message.collect();
-      if (message.isDue(now) && message.canReport()) {
+      if (message.isDue(now, steadyAt) && message.canReport()) {
         due.add(message);
       } else if (hasEvents) {
         message.sample = null;

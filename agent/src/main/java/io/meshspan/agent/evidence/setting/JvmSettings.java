@@ -5,6 +5,7 @@ import io.meshspan.agent.evidence.EvidenceSource;
 import io.meshspan.agent.evidence.JvmLaunch;
 import io.meshspan.instrumentation.common.server.Interval;
 import io.meshspan.instrumentation.common.server.SettingsTracker;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,11 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reports the scope {@code jvm}. */
+/** Reports the scopes {@code jvm} and {@code libraries}. */
 public final class JvmSettings implements EvidenceSource {
   private SettingsTracker tracker = new SettingsTracker(JvmSettings::isListed);
+  private SettingsTracker libraryTracker = SettingsTracker.unfiltered();
+  private Map<String, String> libraries = Map.of();
   private final Interval interval = new Interval(15_000_000_000L);
   private final Map<String, String> settings = new HashMap<>();
   private final BooleanSupplier isWanted;
@@ -33,6 +36,7 @@ public final class JvmSettings implements EvidenceSource {
   /** Sends all settings again, as a new channel needs. Call it on the polling thread. */
   public void repeat() {
     tracker = new SettingsTracker(JvmSettings::isListed);
+    libraryTracker = SettingsTracker.unfiltered();
   }
 
   @Override
@@ -46,6 +50,11 @@ public final class JvmSettings implements EvidenceSource {
       }
       settings.put("Java version", find("([\\d.]+)", Runtime.version().toString()));
       String main = JvmLaunch.current().program();
+      String paths =
+          System.getProperty("java.class.path")
+              + File.pathSeparator
+              + System.getProperty("jdk.module.path");
+      libraries = isStrict.getAsBoolean() ? Map.of() : LibraryVersions.of(paths, main);
       Object file = ClassLoader.getSystemResource(main.replace('.', '/') + ".class");
       settings.put("version", find("-(\\d+\\.\\d[\\w.-]*)\\.[jw]ar\\b", main + " " + file));
     }
@@ -59,6 +68,7 @@ public final class JvmSettings implements EvidenceSource {
       hasLimits = settings.containsKey("file descriptor limit"); // then none was left just now
     }
     tracker.update("jvm", Map.copyOf(settings), now).forEach(span -> reports.accept(span::apply));
+    libraryTracker.update("libraries", libraries, now).forEach(span -> reports.accept(span::apply));
   }
 
   /** A property needs a value and a name of the usual form, since any other may be a secret. */

@@ -83,6 +83,14 @@ final class Peers {
     return stalled.keySet().stream().map(it -> it.stall).filter(it -> it != null).toList();
   }
 
+  /** The addresses to which the process has connected, the most recently seen last. */
+  List<Endpoint> servers() {
+    return peers.entrySet().stream()
+        .filter(it -> it.getValue().isServer)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** Returns null for an address that was never reached, such as a seed that does not exist. */
   private Peer peerOf(TcpSocket socket) {
     Endpoint remote = socket.remote();

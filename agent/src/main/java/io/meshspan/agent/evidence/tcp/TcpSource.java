@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.tcp;
 
 import io.meshspan.agent.evidence.EvidenceReport;
 import io.meshspan.agent.evidence.EvidenceSource;
+import io.meshspan.agent.evidence.tcp.TcpSocket.Endpoint;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -33,8 +34,12 @@ public final class TcpSource implements EvidenceSource {
   /** A node that loses its network must not flood the queue of reports. */
   private static final int MAX_REPORTS = 16;
 
+  /** A process with more may be a proxy or a crawler, whose peers are chosen by its users. */
+  private static final int MAX_OWN_PEERS = 256;
+
   private final Path process;
   private final LongSupplier nanoTime;
+  private final Consumer<String> ownAddresses;
   private final Listeners listeners = new Listeners();
   private final Peers peers = new Peers();
   private volatile List<String> addresses = List.of();
@@ -44,8 +49,13 @@ public final class TcpSource implements EvidenceSource {
   private long lastCost;
   private boolean isRefused;
 
-  /** Reads a folder such as {@code /proc/self}. The clock measures the cost of that. */
-  public TcpSource(Path process, LongSupplier nanoTime) {
+  /**
+   * Reads a folder such as {@code /proc/self}. The clock measures the cost of that.
+   *
+   * @param ownAddresses takes those at which the process listens, or to which it has connected
+   */
+  public TcpSource(Path process, LongSupplier nanoTime, Consumer<String> ownAddresses) {
+    this.ownAddresses = ownAddresses;
     this.nanoTime = nanoTime;
     this.process = process;
   }
@@ -85,6 +95,11 @@ public final class TcpSource implements EvidenceSource {
       return;
     }
     List<TcpStall> stalls = peers.update(table, listeners, now);
+    List<Endpoint> servers = peers.servers();
+    if (servers.size() <= MAX_OWN_PEERS) {
+      servers.forEach(each -> ownAddresses.accept(each.text()));
+    }
+    addresses.forEach(ownAddresses);
     calmUntil = stalls.isEmpty() ? now + CALM_PERIOD : now; // retransmissions become rare
     Stream.concat(full.stream(), stalls.stream())
         .filter(each -> now - each.since() >= MIN_AGE)

@@ -54,6 +54,8 @@ public final class KnownNames {
   private static final String THREAD = "thread.name";
   private static final String RESOURCES = "runtime.resources.names";
   private static final String VOLUME = "volume ";
+  private static final List<String> SOCKETS =
+      List.of("runtime.tcp.address", "runtime.tcp.listeners");
   private static final List<String> SERVERS = List.of("server.address", "net.peer.name");
 
   /** As {@link #KINDS}, for names that no counter is labeled with. */
@@ -162,6 +164,14 @@ public final class KnownNames {
   public synchronized void add(String name) {
     if (name != null && !contains(name)) {
       put(names, name, MAX_NAMES);
+    }
+  }
+
+  /** Adds a socket address of this process or of its peer, and its host. */
+  public void addOwnAddress(String address) {
+    if (!hidesAddresses() && !isRedacted(SOCKETS)) {
+      add(address);
+      add(address.substring(0, address.lastIndexOf(':')));
     }
   }
 

@@ -1,9 +1,13 @@
 package io.meshspan.agent.evidence.text;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Keeps the numbers that the program's own wording labels as a duration, a size or a count. */
+/**
+ * Keeps the numbers that the program's own wording labels as a duration, a size, a count or a
+ * version.
+ */
 final class Quantities {
   /** Enough for a year in milliseconds. */
   private static final int MAX_MEASURE_DIGITS = 12;
@@ -42,6 +46,17 @@ final class Quantities {
   private static final Pattern OF_ID =
       labelOf("id|number|code|account|customer|client|member|patient|order|card|session|tenant");
 
+  /** An IPv4 address has more parts, and a date has a year or a leading zero. */
+  private static final Pattern VERSION =
+      Pattern.compile(
+          """
+          (?x) (?<![^\\s=:(\\['"]) v?(?:0|[1-9]\\d?)(?<minor>\\.(?:0|[1-9]\\d?))?(?<patch>\\.(?:0|[1-9]\\d{0,2}))?
+          (?:[.-](?i:final|release|snapshot|ga|(?:alpha|beta|rc|m|iv)\\d{0,2}))?
+          (?![\\p{L}\\w@/]|[.:,-]\\w|\\s\\d)
+          """);
+
+  private static final Pattern BEFORE_VERSION = labelOf("version");
+
   private Quantities() {}
 
   static void keep(Excerpt text, int from) {
@@ -66,6 +81,22 @@ final class Quantities {
               <= (isMeasure || wording.contains("byte") ? MAX_MEASURE_DIGITS : MAX_COUNT_DIGITS)
           && !text.followsSecretLabel(start)
           && !text.follows(OF_ID, start)) {
+        text.kept.set(start, found.end());
+      }
+    }
+    if (wording.toLowerCase(Locale.ROOT).contains("version")) {
+      keepVersions(text, from, wording);
+    }
+  }
+
+  /** A version with fewer than three parts looks like any number, so it must follow its label. */
+  private static void keepVersions(Excerpt text, int from, String wording) {
+    for (Matcher found = VERSION.matcher(text.source).region(from, text.source.length());
+        found.find(); ) {
+      int start = found.start();
+      boolean isLabeled =
+          BEFORE_VERSION.matcher(wording.substring(Math.max(from, start - 30), start)).find();
+      if ((found.group("patch") != null || isLabeled) && !text.followsSecretLabel(start)) {
         text.kept.set(start, found.end());
       }
     }

@@ -28,8 +28,15 @@ final class PoolHistory {
   /** For how long all threads have worked in one place, in seconds. */
   double placeTime;
 
+  /** For how long each check has found all threads away from their queue, in seconds. */
+  double busyTime;
+
   private StackSample place;
   private StackSample idlePlace;
+
+  /** What its idle threads wait for; null if that is unknown, or is no Java object. */
+  private String idleLock;
+
   private final Map<Integer, StackSample> knownStacks = new HashMap<>();
 
   PoolHistory(String name) {
@@ -61,19 +68,22 @@ final class PoolHistory {
         && (thread.isRunnable() || thread.info.getWaitedCount() >= MIN_WAITS)) {
       idlePlace = stack;
     }
+    if (stack.isAt(idlePlace)) {
+      idleLock = thread.info.getLockName();
+    }
   }
 
   /** Whether a thread is in the midst of a task, given that its whole pool is in that place. */
   boolean isWorking(ThreadHistory thread) {
     StackSample stack = thread.stack;
-    boolean isInTask = stack.isInExecutor() || isBelowIdlePlace(stack, 0);
+    boolean isWorking = stack.isInExecutor() || isBelowIdlePlace(stack, 0);
     return switch (stack.operation()) {
       case IDLE, PIPE, FILE, CONSOLE -> false;
       case LOCK, NETWORK -> true;
-      case RUN -> thread.isBusy() && (isInTask || stack.depth() > 2);
+      case RUN -> thread.isBusy() && (isWorking || stack.depth() > 2);
       // A loop may sleep at a latch, so short waits count only below the idle place.
       case RESULT ->
-          isBelowIdlePlace(stack, 1) || (thread.stillTime > 0 && (isInTask || stack.depth() > 4));
+          isBelowIdlePlace(stack, 1) || (thread.stillTime > 0 && (isWorking || stack.depth() > 4));
       case TAKE -> hasLeftQueue(stack);
       case READ ->
           (hasLeftQueue(stack) && idlePlace.operation().awaitsWork())
@@ -101,6 +111,23 @@ final class PoolHistory {
 
   private boolean isBelowIdlePlace(StackSample stack, int frames) {
     return idlePlace != null && stack.depth() >= idlePlace.depth() + frames;
+  }
+
+  /** Needs no stack. A busy thread is seen away twice in a row before one is taken. */
+  void updateBusyTime(double elapsed) {
+    boolean isAway =
+        idleLock != null && threads.stream().noneMatch(t -> idleLock.equals(t.info.getLockName()));
+    busyTime = isAway ? busyTime + elapsed : 0;
+    sampleAt = busyTime > elapsed ? 0 : sampleAt;
+  }
+
+  /** Whether its first thread is in the midst of a task, and makes progress. */
+  boolean isWorking() {
+    ThreadHistory thread = threads.get(0);
+    return thread.isCurrent
+        && thread.stillTime < busyTime / 2
+        && thread.stack.operation() != Operation.IDLE
+        && hasLeftQueue(thread.stack);
   }
 
   /** Returns the threads if all work in one place, except for a lock's owner. Once per check. */

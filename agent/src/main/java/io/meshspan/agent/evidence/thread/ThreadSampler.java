@@ -47,6 +47,7 @@ class ThreadSampler {
       }
     }
     pools.values().removeIf(pool -> pool.threads.isEmpty());
+    pools.values().forEach(pool -> pool.updateBusyTime(elapsed));
     threads = live;
   }
 

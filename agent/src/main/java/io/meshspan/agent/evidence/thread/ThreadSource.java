@@ -7,6 +7,7 @@ import io.meshspan.agent.evidence.thread.LockGraph.LockOwner;
 import io.meshspan.api.runtime.StallActivity;
 import io.meshspan.sdk.stack.Operation;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ public final class ThreadSource implements EvidenceSource {
   private static final double OLD_STALL_TIME = 300;
   private static final double OLD_STALL_PERIOD = 30;
   private static final int MAX_REPORTS = 6;
+
+  /** Four checks. A pool that is busy half of the time passes them once in 16. */
+  private static final double BUSY_TIME = 4 * PERIOD;
+
+  private static final int MAX_BUSY_REPORTS = 2;
 
   private final TextFilter filter;
   private ThreadSampler sampler;
@@ -84,6 +90,27 @@ public final class ThreadSource implements EvidenceSource {
         .sorted(ThreadStall.BY_RELEVANCE)
         .limit(MAX_REPORTS)
         .forEach(stall -> reports.accept(stall.toReport(filter)));
+    sampler.pools.values().stream()
+        .filter(pool -> pool.busyTime >= BUSY_TIME)
+        .filter(pool -> areOldStallsDue || pool.busyTime - elapsed < BUSY_TIME)
+        .filter(pool -> pool.isWorking() && !isOfAgent(pool))
+        .filter(pool -> stalls.stream().noneMatch(stall -> stall.thread().pool == pool))
+        .sorted(Comparator.comparingDouble(pool -> pool.busyTime))
+        .limit(MAX_BUSY_REPORTS)
+        .forEach(pool -> reports.accept(busyReport(pool)));
+  }
+
+  private EvidenceReport busyReport(PoolHistory pool) {
+    StackSample stack = pool.threads.get(0).stack;
+    String name =
+        filter.threadName(pool.threads.get(0).info.getThreadName(), stack.methods(), null);
+    double seconds = pool.busyTime;
+    return spans ->
+        spans
+            .busyThread(stack.operation().activity, seconds)
+            .threadName(name)
+            .function(stack.function())
+            .stacktrace(stack.stacktrace());
   }
 
   /** Whether the last check found a deadlock, or a stall of about ten seconds or more. */

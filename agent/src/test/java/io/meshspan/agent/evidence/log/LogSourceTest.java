@@ -84,13 +84,36 @@ class LogSourceTest {
   }
 
   @Test
-  void informationIsReportedOnlyIfItRepeatsOrHasAnException() {
+  void informationOfTheStartIsReportedOnlyIfItRepeatsOrHasAnException() {
     Runnable refuse = () -> logger.info("Refused");
     assertThat(poll(10, refuse)).isEmpty();
     assertThat(poll(1, refuse)).hasSize(1);
     poll(300, refuse);
     assertThat(poll(600, refuse)).hasSize(2);
     assertThat(poll(1, () -> logger.log(Level.INFO, "Closed", new IOException()))).hasSize(1);
+  }
+
+  @Test
+  void rareInformationIsReportedAfterTheStartUntilItTurnsOutToBeRoutine() {
+    Runnable inform = () -> logger.info("Member has left");
+    List<Integer> reports = new ArrayList<>();
+    for (int pause : new int[] {0, 300, 300, 300, 300, 2_000}) {
+      assertThat(poll(pause)).isEmpty();
+      reports.add(poll(1, inform).size());
+    }
+
+    assertThat(reports).containsExactly(0, 1, 1, 1, 0, 1);
+  }
+
+  @Test
+  void anExitWaitsForErrorsButNotForItsFarewell() {
+    poll(100);
+    logger.info("Stopping");
+    giveUp();
+    List<LogReport> reports = new ArrayList<>();
+    source.pollAtExit(now + 1, report -> reports.add((LogReport) report));
+
+    assertThat(reports).map(it -> it.key().level().name()).containsExactly("ERROR");
   }
 
   @Test

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,7 @@ final class TcpSourceTest {
 
   @TempDir Path process;
   private final List<String> reports = new ArrayList<>();
+  private final Set<String> ownAddresses = new TreeSet<>();
   private TcpSource source;
   private long second;
   private LongSupplier timeouts = () -> second;
@@ -62,7 +65,7 @@ final class TcpSourceTest {
     Path descriptors = Files.createDirectories(process.resolve("fd"));
     Files.createSymbolicLink(descriptors.resolve("7"), Path.of("socket:[" + OWN + "]"));
     Files.createSymbolicLink(descriptors.resolve("8"), Path.of("socket:[" + ALSO_OWN + "]"));
-    source = new TcpSource(process, () -> clock += costOfReading);
+    source = new TcpSource(process, () -> clock += costOfReading, ownAddresses::add);
     source.poll(0, this::record);
   }
 
@@ -113,6 +116,18 @@ final class TcpSourceTest {
 
     assertThat(reports).isEmpty();
     assertThat(source.addresses()).isEmpty();
+  }
+
+  @Test
+  void theAddressesOfItsOwnServersAreKnownButNotThoseOfClients() throws IOException {
+    show(
+        3,
+        LISTENING,
+        connection(8080, 1234, 0, OWN),
+        connection(40000, 7800, 0, OWN),
+        connection(40001, 7900, 0, OF_OTHER_PROCESS));
+
+    assertThat(ownAddresses).containsExactly("10.0.0.1:8080", "10.0.0.2:7800");
   }
 
   @Test
@@ -190,7 +205,7 @@ final class TcpSourceTest {
 
   @Test
   void aSystemWithoutTheTablesReportsNothing() {
-    source = new TcpSource(process.resolve("absent"), System::nanoTime);
+    source = new TcpSource(process.resolve("absent"), System::nanoTime, ownAddresses::add);
     source.poll(0, this::record);
     source.poll(STEP * 1_000_000_000L, this::record);
 

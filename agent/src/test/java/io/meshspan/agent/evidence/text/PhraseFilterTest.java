@@ -89,6 +89,31 @@ class PhraseFilterTest {
         .isEqualTo("The warehouse has no room for … SHELF_FULL");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', 10.0.0.2", "runtime.tcp.address, …"})
+  void keepsTheHostOfAPeerUnlessAddressesAreRedacted(String key, String sent) {
+    redacted = key;
+    names.addOwnAddress("10.0.0.2:7800");
+
+    assertThat(stored("10.0.0.2")).isEqualTo("Cannot store " + sent + " in 25 ms");
+    assertThat(stored("10.0.0.21")).isEqualTo("Cannot store … in 25 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.9.1, true",
+    "4.1.9.Final, true",
+    "2.1, true",
+    "10.0.0.1, false",
+    "1.4.1984, false",
+    "31.01.30, false",
+    "4711, false"
+  })
+  void keepsAVersionWhereTheProgramSpeaksOfOne(String value, boolean isKept) {
+    assertThat(message(Shop.version(value)).contains(value)).isEqualTo(isKept);
+    assertThat(stored(value)).doesNotContain(value);
+  }
+
   @Test
   void keepsRecordedNamesButNoUnknownWordThatHasOne() {
     record("messaging.destination.name", "orders");

@@ -111,4 +111,8 @@ final class Shop {
     }
     return new URLClassLoader(new URL[] {jar.toUri().toURL()}, null);
   }
+
+  static String version(String value) {
+    return "The till has the wrong version " + value;
+  }
 }

@@ -208,6 +208,34 @@ class ThreadSourceTest {
   }
 
   @Test
+  void aThreadThatIsNeverIdleIsSampledAlthoughItMovesOn() throws Exception {
+    ExecutorService pool = usedPool(1);
+    Semaphore steps = new Semaphore(0);
+    occupy(
+        pool,
+        100,
+        () -> {
+          steps.acquire();
+          return null;
+        });
+    threads.cpuNanos = id -> threads.now / 2;
+    List<Map<String, Object>> reports = new ArrayList<>();
+    for (int second = 0; second < 65; second++) {
+      steps.release();
+      await(() -> steps.availablePermits() == 0);
+      threads.awaitAllBlocked("Semaphore.acquire");
+      reports.addAll(threads.advance(1));
+    }
+
+    assertThat(reports).hasSizeBetween(2, 3).allMatch(it -> !it.containsKey("thread_count"));
+    assertThat(reports.get(0)).containsEntry("time", 20.0).containsEntry("activity", "wait");
+    assertThat(reports.get(0).get("code.stacktrace")).asString().contains("NeverIdle");
+    steps.release(100);
+    threads.awaitAllBlocked("getTask");
+    assertThat(threads.advance(60)).isEmpty();
+  }
+
+  @Test
   void idleThreadsAreNotReported() throws Exception {
     ServerSocket server = listen();
     ServerSocket silent = listen();

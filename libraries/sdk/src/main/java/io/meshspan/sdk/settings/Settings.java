@@ -251,7 +251,7 @@ public final class Settings {
               "errors,slow,mesh.link_change,mesh.node_stop,"
                   + "runtime.status,runtime.message,runtime.thread_stall,runtime.exit,"
                   + "runtime.counter,runtime.resources,runtime.shortage,runtime.settings,"
-                  + "runtime.open_span,runtime.tcp_stall,"
+                  + "runtime.open_span,runtime.tcp_stall,runtime.busy_thread,"
                   + SpanCatalog.evidenceOfFindings().stream()
                       .filter(rule -> !rule.startsWith("runtime."))
                       .collect(Collectors.joining(",")))

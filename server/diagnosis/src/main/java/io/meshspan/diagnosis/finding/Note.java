@@ -77,7 +77,12 @@ public record Note(
 
   /** The sentence for receivers outside the backend, without the text of a log record. */
   public String forAlerts() {
-    return sentence.split(LOG_TEXT, 2)[0];
+    return withoutLogText(sentence);
+  }
+
+  /** Cuts a text where it quotes a log record. */
+  public static String withoutLogText(String text) {
+    return text.split(LOG_TEXT, 2)[0];
   }
 
   /** The sentence without its figures: equal for notes that say the same at different times. */

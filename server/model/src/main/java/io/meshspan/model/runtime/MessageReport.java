@@ -14,6 +14,7 @@ import static io.meshspan.model.names.AttributeNames.RUNTIME_MESSAGE_TOTAL;
 import static io.meshspan.model.names.AttributeNames.THREAD_NAME;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.EnumValues;
 
 /**
  * A {@code runtime.message}. Times are in epoch nanoseconds.
@@ -57,6 +58,13 @@ public record MessageReport(
   /** Whether the process had not logged it before the current series. */
   public boolean isFirstSeries() {
     return total <= series.count();
+  }
+
+  /** Whether it is plain information that has not repeated for three intervals. */
+  public boolean isRareInformation() {
+    return level.equals(EnumValues.RUNTIME_MESSAGE_LEVEL_INFO)
+        && text.exceptionType().isEmpty()
+        && series.intervals() < 3;
   }
 
   /** Its text, or its call site if no word of the text was kept. */

@@ -9,8 +9,11 @@ import java.util.TreeSet;
 
 /** The current settings of one node, over all its processes. Not thread-safe. */
 public final class NodeSettings {
+  /** The scope whose names are libraries, and whose values are their versions. */
+  public static final String LIBRARIES = "libraries";
+
   /** The scopes that belong to a node. */
-  public static final List<String> SCOPES = List.of("jvm", "server");
+  public static final List<String> SCOPES = List.of("jvm", "server", LIBRARIES);
 
   private static final int MAX_SETTINGS = 1024;
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ public final class SettingsTracker {
   private static final int MAX_SCOPES = 4096;
   private static final int MAX_SETTINGS = 1000;
 
-  private final BiPredicate<String, Object> isListed;
+  private final BiFunction<String, Object, String> filter;
   private final Map<String, Map<String, ?>> latest = new HashMap<>();
   private final Interval snapshots = new Interval(300 * SpanReporter.SECOND);
   private List<Function<RuntimeSpans, TypedSpan<?>>> snapshot = List.of();
@@ -32,7 +33,16 @@ public final class SettingsTracker {
 
   /** The argument accepts the names and values that the system knows to be harmless. */
   public SettingsTracker(BiPredicate<String, Object> isListed) {
-    this.isListed = isListed;
+    filter = (name, value) -> shown(name, value, isListed);
+  }
+
+  private SettingsTracker() {
+    filter = (name, value) -> Objects.toString(value, "");
+  }
+
+  /** Returns a tracker for names and values that cannot be secrets. */
+  public static SettingsTracker unfiltered() {
+    return new SettingsTracker();
   }
 
   /** Runs a server's reader of settings periodically, unless the operator has turned that off. */
@@ -78,13 +88,18 @@ public final class SettingsTracker {
     names.addAll(after.keySet());
     return names.stream()
         .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-        .map(name -> new Row(name, shown(name, before.get(name)), shown(name, after.get(name))))
+        .map(
+            name ->
+                new Row(
+                    name,
+                    filter.apply(name, before.get(name)),
+                    filter.apply(name, after.get(name))))
         .filter(row -> !row.previous.isEmpty() || !row.value.isEmpty())
         .limit(MAX_SETTINGS)
         .toList();
   }
 
-  private String shown(String name, Object value) {
+  private static String shown(String name, Object value, BiPredicate<String, Object> isListed) {
     value = value instanceof Double number && number % 1 == 0 ? number.longValue() : value;
     boolean isSafe = value instanceof Enum || (value != null && isListed.test(name, value));
     return SettingFilter.apply(name, Objects.toString(value, ""), isSafe);

@@ -53,6 +53,7 @@ final class RuntimeScenarios extends Scenarios {
         .connections(1)
         .age(10)
         .run(span -> context.takeExactly(5));
+    runtime.busyThread(StallActivity.COMPUTE, 30).run(span -> context.takeExactly(5));
     runtime.openSpan("compact", 10).run(span -> context.takeExactly(5));
     runtime.counter("open sessions", random.between(40, 60)).run(span -> context.take(node, 5));
     runtime

@@ -165,6 +165,9 @@ public final class NodeEvidence {
       SpanRef span,
       boolean isWithinSpan,
       Reporter reporter) {
+    if (report.isRareInformation()) {
+      return; // it is for change reports, and would displace messages that matter here
+    }
     WatchedMessage earlier = messages.get(report.id());
     boolean isSameSeries =
         earlier != null && report.series().since() <= earlier.since() + 5 * SECOND;

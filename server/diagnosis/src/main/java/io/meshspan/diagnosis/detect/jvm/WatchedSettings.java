@@ -16,6 +16,7 @@ import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.NodeSettings;
@@ -70,7 +71,11 @@ final class WatchedSettings implements ClueSource {
 
   @Override
   public void add(Span added, SpanRef ref, long at, Reporter reporter) {
-    if (!added.name().equals(SpanNames.RUNTIME_SETTINGS)) {
+    // An upgrade changes dozens of libraries, which would hide the setting that matters.
+    if (!added.name().equals(SpanNames.RUNTIME_SETTINGS)
+        || SpanFields.of(added)
+            .text(AttributeNames.RUNTIME_SETTINGS_SCOPE)
+            .equals(NodeSettings.LIBRARIES)) {
       return;
     }
     span = ref;

@@ -46,6 +46,7 @@ public final class Nodes {
           SpanNames.RUNTIME_RESOURCES,
           SpanNames.RUNTIME_SHORTAGE,
           SpanNames.RUNTIME_TCP_STALL,
+          SpanNames.RUNTIME_BUSY_THREAD,
           SpanNames.RUNTIME_SETTINGS,
           SpanNames.RUNTIME_EXIT);
 
