@@ -85,7 +85,7 @@ public record Differences(
             span -> {
               seen.increment();
               TraceId id = span.traceId();
-              chosen.offer(priority(id), id);
+              chosen.offer(TopTraces.samplePriority(id), id);
             });
     long spanCount = sample.isAll() ? seen.sum() : total.sum();
 
@@ -110,10 +110,5 @@ public record Differences(
         new Side(spanCount, comparedSpans.sum(), comparedTraces.intValue()),
         comparedSpans.sum() < spanCount,
         isComplete && (comparedTraces.sum() == ids.size() || !deadline.isExpired()));
-  }
-
-  /** Prefers the traces of the smallest {@link TraceIdSample}, so all stores choose the same. */
-  private static long priority(TraceId id) {
-    return -((id.low() * TraceIdSample.MULTIPLIER) >>> 1);
   }
 }

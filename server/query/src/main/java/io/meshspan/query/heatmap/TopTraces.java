@@ -1,5 +1,6 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.TraceId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
  * The traces with the highest scores. A trace has the highest score that it was offered with. The
  * result does not depend on the order of the offers. Not thread-safe.
  */
-final class TopTraces {
+public final class TopTraces {
   private record Ranked(long score, TraceId id) {}
 
   private static final Comparator<Ranked> LOWEST_FIRST =
@@ -25,7 +26,7 @@ final class TopTraces {
   private final Map<TraceId, Ranked> byId = new HashMap<>();
   private long minScore = Long.MIN_VALUE;
 
-  TopTraces(int capacity) {
+  public TopTraces(int capacity) {
     this.capacity = capacity;
   }
 
@@ -34,7 +35,7 @@ final class TopTraces {
     return score >= minScore;
   }
 
-  void offer(long score, TraceId id) {
+  public void offer(long score, TraceId id) {
     if (!accepts(score)) {
       return;
     }
@@ -54,7 +55,12 @@ final class TopTraces {
     }
   }
 
-  List<TraceId> highestFirst() {
+  public List<TraceId> highestFirst() {
     return ranking.descendingSet().stream().map(Ranked::id).toList();
+  }
+
+  /** A score that prefers the smallest {@link TraceIdSample}, so all stores choose the same. */
+  public static long samplePriority(TraceId id) {
+    return -((id.low() * TraceIdSample.MULTIPLIER) >>> 1);
   }
 }

@@ -115,8 +115,13 @@ public final class NodeNames implements Function<Span, String> {
 
   /** The name of the node of a process, which need not have been added. */
   public String name(Resource process) {
+    return name(process, "");
+  }
+
+  /** The name of the node of a process's spans that have this ID of their own; "" for none. */
+  public String name(Resource process, String nodeId) {
     complete();
-    return name(sender(process, ""));
+    return name(sender(process, nodeId));
   }
 
   public ProcessName processName(Resource process) {

@@ -69,11 +69,11 @@ public final class SpanColumns {
     return keys;
   }
 
-  SpanProjection projection(TimeRange range, SpanPredicate wanted) {
+  public SpanProjection projection(TimeRange range, SpanPredicate wanted) {
     return new SpanProjection(range, wanted, keys);
   }
 
-  SpanFields fieldsOf(SpanCursor span) {
+  public SpanFields fieldsOf(SpanCursor span) {
     return key -> {
       Integer index = indexes.get(key);
       if (index == null) {

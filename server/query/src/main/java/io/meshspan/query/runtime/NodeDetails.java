@@ -81,6 +81,9 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
                               local(name, each), each.process(), queries.nodes()))
               .toList();
     }
+    if (named.isEmpty()) {
+      named = all.stream().filter(each -> isInstanceCalled(name, each.process())).toList();
+    }
     if (named.size() == 1) {
       return new NodeDetails(Optional.of(read(queries, range, named.get(0), name)), List.of());
     }
@@ -94,6 +97,11 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
                 .limit(MAX_SUGGESTIONS)
                 .toList();
     return new NodeDetails(Optional.empty(), similar);
+  }
+
+  /** Accepts the instance without its service, in full or shortened. */
+  private static boolean isInstanceCalled(String name, ProcessIdentity process) {
+    return !name.isEmpty() && (name.equals(process.replica()) || name.equals(process.label()));
   }
 
   static String local(String name, NodeRoles node) {

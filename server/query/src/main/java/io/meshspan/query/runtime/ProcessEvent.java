@@ -99,7 +99,7 @@ public record ProcessEvent(
         span.traceId());
   }
 
-  static ProcessEvent pause(Pause pause) {
+  public static ProcessEvent pause(Pause pause) {
     long nanos = pause.stoodStill();
     boolean isGc =
         pause.gcTime().filter(gc -> (double) gc >= GC_SHARE * (double) nanos).isPresent();

@@ -57,8 +57,6 @@ public final class ProcessHistory {
           Comparator.comparingLong(Key::time).thenComparing(Key::service).thenComparing(Key::span));
   private final TreeMap<Long, ProcessEvent> pauses = new TreeMap<>();
 
-  ProcessHistory() {}
-
   /** The events of the nodes that findings call by these names, by node and oldest first. */
   public static Map<String, List<ProcessEvent>> of(
       QueryService queries, TimeRange range, MeshId mesh, Set<String> names) {
@@ -81,7 +79,8 @@ public final class ProcessHistory {
     return events;
   }
 
-  void add(Resource owner, SpanCursor span, SpanFields fields) {
+  /** Adds any report of the node, in any order. */
+  public void add(Resource owner, SpanCursor span, SpanFields fields) {
     String name = span.series().name();
     if (name.equals(SpanNames.MESH_NODE_PAUSE)) {
       pauses.put(span.startEpochNanos(), ProcessEvent.pause(Pause.of(span, fields)));
@@ -110,7 +109,7 @@ public final class ProcessHistory {
   }
 
   /** Oldest first. */
-  List<ProcessEvent> events(TimeRange range) {
+  public List<ProcessEvent> events(TimeRange range) {
     List<ProcessEvent> events = new ArrayList<>(pauses.values());
     for (Run run : runs()) {
       if (range.contains(run.start)) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Reads the reports of some nodes from columns, including those of their pending processes. */
-final class RuntimeScan {
+public final class RuntimeScan {
   private static final long MAX_SPANS = 500_000;
   private static final int MAX_STACK = 8_000;
   static final ReportScan.Selection EVENTS =
@@ -43,12 +43,13 @@ final class RuntimeScan {
 
   private RuntimeScan() {}
 
-  interface Visitor {
+  /** Receives a report, with the resource of the node that it belongs to. */
+  public interface Visitor {
     void accept(Resource owner, SpanCursor span, SpanFields fields);
   }
 
   /** Visits reports in any order. Returns the time from which it read, unless it read them all. */
-  static Optional<Long> read(
+  public static Optional<Long> read(
       QueryService queries,
       TimeRange range,
       ReportScan.Selection reports,
@@ -74,7 +75,7 @@ final class RuntimeScan {
   }
 
   /** Returns "" if it is absent. {@link SpanFields#text} would keep only a few frames. */
-  static String stack(SpanFields fields, String key) {
+  public static String stack(SpanFields fields, String key) {
     AttributeValue value = fields.get(key);
     String text = value == null ? "" : value.text();
     return text.length() <= MAX_STACK ? text : text.substring(0, MAX_STACK) + "…";

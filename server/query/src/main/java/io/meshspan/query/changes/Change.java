@@ -1,0 +1,106 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.model.Json;
+import io.meshspan.store.model.TraceId;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One line of a change report.
+ *
+ * @param number its position, from 1
+ * @param at its onset, by the clock of its first node; empty for a standing difference
+ * @param until empty if it lasts, or was a single event
+ * @param nodes in the order of their onsets; the figures are those of the first
+ * @param where the nodes, shortened, and with their delays
+ * @param logText what it quotes of OTLP log records, which are not filtered for personal data
+ * @param trace an example
+ */
+public record Change(
+    int number,
+    @Json.UnixNano Optional<Long> at,
+    @Json.UnixNano Optional<Long> until,
+    Type type,
+    List<String> nodes,
+    String where,
+    String text,
+    @Json.OmitUnknown String logText,
+    Chart chart,
+    Optional<TraceId> trace,
+    @Json.OmitUnknown String stack) {
+
+  /** What has changed. Of two lines with the same onset, the earlier type comes first. */
+  public enum Type {
+    SETTING,
+    EXITED,
+    SILENT,
+    STARTED,
+    PAUSED,
+    RESOURCE,
+    NETWORK,
+    BLOCKED,
+    BUSY,
+    HANGING,
+    LOGGED,
+    STATE,
+    COUNTER,
+    NEW,
+    FAILING,
+    SLOWER,
+    MORE,
+    STOPPED,
+    FEWER,
+    DIFFERS;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * A measure in each step of the report, from the start of its baseline.
+   *
+   * @param values null where a step has no value
+   */
+  public record Chart(String title, List<Float> values) {}
+
+  Change numbered(int position) {
+    return new Change(position, at, until, type, nodes, where, text, logText, chart, trace, stack);
+  }
+
+  Change withoutLogText() {
+    return new Change(number, at, until, type, nodes, where, text, "", chart, trace, stack);
+  }
+
+  /** Its line without the number, in UTC and with single spaces. */
+  public String sentence() {
+    return line(ZoneOffset.UTC).strip().replaceFirst("\\d+ +", "").replaceAll(" +", " ");
+  }
+
+  /** For example {@code 1 21:27:01.9 stopped inventory: Feed.refresh: 0.3/s → 0/s}. */
+  public String line(ZoneId zone) {
+    DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(zone);
+    Function<Long, String> time = nanos -> clock.format(Instant.EPOCH.plusNanos(nanos));
+    return String.format(
+        Locale.ROOT,
+        "%2d  %-10s  %-8s  %s: %s%s%s",
+        number,
+        at.map(time).orElse("throughout"),
+        type.label(),
+        where,
+        text,
+        until.map(time).map(it -> " (until " + it.substring(0, 8) + ")").orElse(""),
+        logText.isEmpty() ? "" : ". Log text: " + logText);
+  }
+
+  /** The characters that its line takes, at most. */
+  int size() {
+    return line(ZoneOffset.UTC).length() + 2;
+  }
+}

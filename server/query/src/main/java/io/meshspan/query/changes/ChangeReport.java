@@ -1,0 +1,232 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.model.Json;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.changes.Change.Type;
+import io.meshspan.query.changes.ChangeScan.Source;
+import io.meshspan.query.protocols.ReportScan;
+import io.meshspan.query.runtime.RuntimeScan;
+import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.ProcessIdentity;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What differs in a time range from the time before it, and between peers.
+ *
+ * <pre>{@code
+ * ChangeReport report = ChangeReport.of(queries.inMesh(mesh), ChangeQuery.of(range));
+ * String text = report.text(ZoneOffset.UTC);
+ * }</pre>
+ *
+ * @param mesh empty for all, like {@code service}
+ * @param from the start of the baseline, and of the charts
+ * @param nodes the names of all nodes that sent spans
+ * @param changes in the order of their onsets, and then the standing differences
+ * @param summary sentences on what is unchanged, was not observed, and was left out
+ */
+public record ChangeReport(
+    Optional<MeshId> mesh,
+    Optional<String> service,
+    @Json.UnixNano long from,
+    @Json.UnixNano long start,
+    @Json.UnixNano long end,
+    long stepNanos,
+    List<String> nodes,
+    List<Change> changes,
+    List<String> summary) {
+
+  /** The limit of {@link #text}: about 3,500 tokens, which fit into a small language model. */
+  public static final int MAX_CHARACTERS = 12_000;
+
+  /** What the heading and the summary may take of that. */
+  private static final int RESERVED = 1_200;
+
+  private static final int MAX_NODES = 12;
+
+  private static final ReportScan.Selection REPORTS =
+      ReportScan.Selection.of(
+          SpanNames.RUNTIME_STATUS,
+          SpanNames.RUNTIME_MESSAGE,
+          SpanNames.RUNTIME_THREAD_STALL,
+          SpanNames.RUNTIME_EXIT,
+          SpanNames.RUNTIME_COUNTER,
+          SpanNames.RUNTIME_RESOURCES,
+          SpanNames.RUNTIME_SHORTAGE,
+          SpanNames.RUNTIME_TCP_STALL,
+          SpanNames.RUNTIME_SETTINGS,
+          SpanNames.RUNTIME_OPEN_SPAN,
+          SpanNames.RUNTIME_BUSY_THREAD,
+          SpanNames.MESH_NODE_START,
+          SpanNames.MESH_NODE_STOP,
+          SpanNames.MESH_NODE_PAUSE);
+
+  /** Builds the report for the mesh of the queries, or for all meshes. */
+  public static ChangeReport of(QueryService queries, ChangeQuery query) {
+    ChangeScan scan = new ChangeScan(queries, query);
+    SettingChanges settings = new SettingChanges(scan);
+    OperationScan operations = new OperationScan(scan);
+    Collection<Operation> all = operations.read(name -> !REPORTS.names().contains(name), settings);
+    readReports(scan, settings);
+    StateChanges.report(scan, operations.typedSpans());
+    OperationChanges.report(scan, operations, all);
+    EventChanges.report(scan);
+
+    Function<Node, String> names = scan.names();
+    List<Change> lines = new ArrayList<>(Lines.of(scan.facts, scan.window, names));
+    List<String> summary = summaryOf(scan, shorten(lines));
+    List<Change> numbered =
+        IntStream.range(0, lines.size()).mapToObj(i -> lines.get(i).numbered(i + 1)).toList();
+    Window window = scan.window;
+    return new ChangeReport(
+        queries.mesh(),
+        query.service(),
+        window.from,
+        window.start,
+        window.end,
+        window.step,
+        scan.nodes().stream().map(names).distinct().sorted().toList(),
+        numbered,
+        summary);
+  }
+
+  private static void readReports(ChangeScan scan, SettingChanges settings) {
+    ProcessChanges processes = new ProcessChanges(scan);
+    MessageChanges messages = new MessageChanges(scan);
+    EpisodeChanges episodes = new EpisodeChanges(scan);
+    ResourceChanges resources = new ResourceChanges(scan);
+    RuntimeScan.Visitor visitor =
+        (owner, span, fields) -> {
+          long at = span.startEpochNanos();
+          Node node = scan.node(owner, fields.text(ProcessIdentity.NODE_ID), at);
+          if (node == null) {
+            return;
+          }
+          node.add(scan.window.indexOf(at), at, 1);
+          settings.addVersion(node, owner, at);
+          processes.add(node, owner, span, fields);
+          switch (span.series().name()) {
+            case SpanNames.RUNTIME_MESSAGE -> messages.add(node, span, fields);
+            case SpanNames.RUNTIME_THREAD_STALL -> episodes.addStall(node, span, fields);
+            case SpanNames.RUNTIME_BUSY_THREAD -> episodes.addBusyThread(node, span, fields);
+            case SpanNames.RUNTIME_STATUS -> settings.addListeners(node, span, fields);
+            case SpanNames.RUNTIME_SHORTAGE -> episodes.addShortage(node, span, fields);
+            case SpanNames.RUNTIME_TCP_STALL -> episodes.addTcpStall(node, span, fields);
+            case SpanNames.RUNTIME_COUNTER -> episodes.addCounter(node, span, fields);
+            case SpanNames.RUNTIME_OPEN_SPAN -> episodes.addUnfinished(node, span, fields);
+            case SpanNames.RUNTIME_RESOURCES -> resources.add(node, span, fields);
+            case SpanNames.RUNTIME_SETTINGS -> settings.add(node, span, fields);
+            default -> {}
+          }
+        };
+    RuntimeScan.read(scan.queries, scan.window.whole(), REPORTS, scan::covers, visitor)
+        .ifPresent(
+            any -> scan.notes.add("Older JVM diagnostics were not read. Choose a shorter range."));
+    processes.report();
+    settings.report();
+    messages.report();
+    episodes.report();
+    resources.report();
+  }
+
+  /**
+   * Removes the latest lines of the types that take the most room, until the rest fits. Returns how
+   * many it removed of each type.
+   */
+  private static Map<Type, Integer> shorten(List<Change> lines) {
+    Map<Type, Integer> sizes = new EnumMap<>(Type.class);
+    Map<Type, Integer> removed = new EnumMap<>(Type.class);
+    lines.forEach(each -> sizes.merge(each.type(), each.size(), Integer::sum));
+    while (sizes.values().stream().mapToInt(each -> each).sum() > MAX_CHARACTERS - RESERVED) {
+      Type largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+      int last = lines.size() - 1;
+      while (lines.get(last).type() != largest) {
+        last--;
+      }
+      sizes.merge(largest, -lines.remove(last).size(), Integer::sum);
+      removed.merge(largest, 1, Integer::sum);
+    }
+    return removed;
+  }
+
+  private static List<String> summaryOf(ChangeScan scan, Map<Type, Integer> removed) {
+    if (scan.nodes().isEmpty()) {
+      return List.of("No spans are stored for this time.");
+    }
+    Set<Type> changed = scan.facts.stream().map(each -> each.type).collect(Collectors.toSet());
+    List<String> unchanged = new ArrayList<>();
+    List<String> unobserved = new ArrayList<>();
+    for (Source each : Source.values()) {
+      Integer count = scan.unchanged.get(each);
+      if (count == null) {
+        unobserved.add(each.label);
+      } else if (count > 0
+          || (!each.types.isEmpty() && Collections.disjoint(changed, each.types))) {
+        unchanged.add(each.label + (count > 0 ? " (" + count + ")" : ""));
+      }
+    }
+    List<String> omitted =
+        removed.entrySet().stream().map(it -> it.getValue() + " " + it.getKey().label()).toList();
+    List<String> summary = new ArrayList<>();
+    for (Map.Entry<String, List<String>> each :
+        List.of(
+            Map.entry("Unchanged: ", unchanged),
+            Map.entry("Not observed: ", unobserved),
+            Map.entry("Later lines left out: ", omitted))) {
+      if (!each.getValue().isEmpty()) {
+        summary.add(each.getKey() + String.join(", ", each.getValue()) + ".");
+      }
+    }
+    scan.notes.stream().limit(4).forEach(summary::add);
+    return summary;
+  }
+
+  /** The report for receivers outside of the backend. */
+  public ChangeReport withoutLogTexts() {
+    List<Change> lines = changes.stream().map(Change::withoutLogText).toList();
+    return new ChangeReport(mesh, service, from, start, end, stepNanos, nodes, lines, summary);
+  }
+
+  /** The report as lines of plain text, with at most {@link #MAX_CHARACTERS}. */
+  public String text(ZoneId zone) {
+    DateTimeFormatter day = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(zone);
+    DateTimeFormatter last =
+        DateTimeFormatter.ofPattern("HH:mm:ss zzz", Locale.ROOT)
+            .withZone(zone.equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone);
+    StringBuilder text = new StringBuilder("Changes");
+    Stream.concat(
+            service.stream(),
+            mesh.filter(it -> !it.equals(MeshId.DEFAULT)).map(MeshId::name).stream())
+        .forEach(each -> text.append(" in ").append(CodeNames.line(each, 100)));
+    text.append(" from ").append(day.format(Instant.EPOCH.plusNanos(start)));
+    text.append(" to ").append(last.format(Instant.EPOCH.plusNanos(end)));
+    text.append(", compared with the ").append(Words.duration(start - from)).append(" before\n");
+    if (!nodes.isEmpty()) {
+      text.append("Nodes: ")
+          .append(CodeNames.line(Words.list(nodes, MAX_NODES, ", "), 300))
+          .append('\n');
+    }
+    changes.forEach(each -> text.append(each.line(zone)).append('\n'));
+    return text.append(changes.isEmpty() && !nodes.isEmpty() ? "Nothing has changed. " : "")
+        .append(String.join(" ", summary))
+        .append('\n')
+        .toString();
+  }
+}

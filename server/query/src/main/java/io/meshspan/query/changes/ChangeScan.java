@@ -1,0 +1,194 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.query.Deadline;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.changes.Change.Type;
+import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.SpanObserver;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.TraceVisitor.Next;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What the sources of one report share: its scope, its nodes and its facts. Not thread-safe. */
+final class ChangeScan {
+  private static final int MAX_NODES = 2_000;
+  private static final int MAX_RESOURCES = 50_000;
+  private static final int MAX_FACTS = 20_000;
+
+  final QueryService queries;
+  final Window window;
+  final Declarations declarations;
+  final List<Fact> facts = new ArrayList<>();
+
+  /** For each source that has data, how many of its subjects are unchanged. */
+  final Map<Source, Integer> unchanged = new EnumMap<>(Source.class);
+
+  /** The names of typed spans that are new. Their events, such as votes, add little to that. */
+  final Set<String> newSpans = new HashSet<>();
+
+  /** What limits the report, as sentences. */
+  final Set<String> notes = new LinkedHashSet<>();
+
+  private final Optional<String> service;
+  private final Deadline deadline;
+  private final Map<NodeKey, Node> nodes = new LinkedHashMap<>();
+  private final IdentityHashMap<Resource, Map<String, Node>> byResource = new IdentityHashMap<>();
+
+  /** What a report can observe. */
+  enum Source {
+    OPERATIONS("operations"),
+    STATES("protocol states"),
+    MESSAGES("log messages"),
+    THREADS("threads", Type.BLOCKED, Type.BUSY),
+    RESOURCES("resources", Type.RESOURCE),
+    COUNTERS("counters", Type.COUNTER),
+    SETTINGS("settings", Type.SETTING);
+
+    final String label;
+
+    /** The types of its lines; none if it counts its unchanged subjects instead. */
+    @SuppressWarnings("ImmutableEnumChecker")
+    final List<Type> types;
+
+    Source(String label, Type... types) {
+      this.label = label;
+      this.types = List.of(types);
+    }
+  }
+
+  ChangeScan(QueryService queries, ChangeQuery query) {
+    this.queries = queries;
+    service = query.service();
+    window =
+        new Window(
+            query.range(), queries.earliestStart().orElse(Long.MAX_VALUE), query.incidents());
+    declarations = queries.shared(Declarations.class, () -> new Declarations(queries.classifier()));
+    deadline = new Deadline(queries.scanTime());
+    if (window.start - window.from < Window.MIN_DATA) {
+      notes.add("Few earlier spans are stored, so what is listed as new may be normal.");
+    }
+  }
+
+  /** The spans in the report's scope that have such a name. */
+  SpanPredicate named(Predicate<String> names) {
+    SpanPredicate all = new SpanPredicate.OnName(names);
+    return service.map(it -> all.and(new SpanPredicate.OnService(it::equals))).orElse(all);
+  }
+
+  boolean covers(ProcessIdentity process) {
+    return queries.mesh().map(process.mesh()::equals).orElse(true)
+        && service.map(process.service()::equals).orElse(true);
+  }
+
+  /** Returns an observer that stops the scan when the time is up. */
+  SpanObserver inTime(Consumer<SpanCursor> consumer) {
+    return SpanObserver.asLongAs(
+        this::hasTime,
+        span -> {
+          consumer.accept(span);
+          return Next.CONTINUE;
+        });
+  }
+
+  /** Reads these traces whole, while there is time. */
+  void read(Collection<TraceId> ids, Consumer<Trace> consumer) {
+    queries.traces(
+        List.copyOf(ids),
+        TraceVisitor.asLongAs(
+            this::hasTime,
+            trace -> {
+              consumer.accept(trace);
+              return hasTime() ? Next.CONTINUE : Next.STOP;
+            }));
+  }
+
+  private boolean hasTime() {
+    if (deadline.isExpired()) {
+      notes.add("The time limit was reached, so rates may be wrong. Choose a shorter range.");
+    }
+    return !deadline.isExpired();
+  }
+
+  /** Whether a table of a source has room for another entry. Notes it if not. */
+  boolean hasRoom(int size, int limit, String what) {
+    if (size >= limit) {
+      notes.add("Some " + what + " were not compared. Choose a service or a shorter range.");
+    }
+    return size < limit;
+  }
+
+  /** Returns null if there are too many nodes. The ID is the span's own, or "". */
+  Node node(Resource resource, String nodeId, long at) {
+    if (byResource.size() >= MAX_RESOURCES) {
+      byResource.clear();
+    }
+    return byResource
+        .computeIfAbsent(resource, any -> new HashMap<>())
+        .computeIfAbsent(
+            nodeId,
+            any -> {
+              ProcessIdentity process = queries.nodes().processOf(resource);
+              queries.nodes().add(process, nodeId, at, at);
+              return nodes.computeIfAbsent(
+                  queries.nodes().keyOf(process, nodeId),
+                  key ->
+                      hasRoom(nodes.size(), MAX_NODES, "nodes")
+                          ? new Node(resource, nodeId, window.steps)
+                          : null);
+            });
+  }
+
+  /** Returns null for a node outside of the report's scope. */
+  Node knownNodeOf(Span span) {
+    ProcessIdentity process = queries.nodes().processOf(span.resource());
+    return nodes.get(queries.nodes().keyOf(process, NodeDirectory.nodeIdOf(span)));
+  }
+
+  Collection<Node> nodes() {
+    return nodes.values();
+  }
+
+  /** Adds a fact, and returns it for its details. */
+  Fact add(Type type, Object key, Node node, long at, String text) {
+    Fact fact = new Fact(type, key, node, at, text);
+    if (hasRoom(facts.size(), MAX_FACTS, "changes")) {
+      facts.add(fact);
+    }
+    return fact;
+  }
+
+  /** Notes that a source has data, and counts its subjects that are unchanged. */
+  void observed(Source source, int unchangedSubjects) {
+    unchanged.merge(source, unchangedSubjects, Integer::sum);
+  }
+
+  /** Names the nodes. Call it once all are known. */
+  Function<Node, String> names() {
+    NodeNames names =
+        NodeNames.ofProcesses(queries, nodes().stream().map(each -> each.resource).toList());
+    return node -> names.name(node.resource, node.nodeId);
+  }
+}

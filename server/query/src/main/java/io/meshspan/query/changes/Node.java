@@ -1,0 +1,51 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A node of a change report, and when it sent spans. Compared by identity. */
+final class Node {
+  final Resource resource;
+  final MeshId mesh;
+  final String nodeId;
+  final float[] spans;
+
+  /** The latest start of a span in each step. */
+  private final long[] latest;
+
+  /** The times at which it did not run, or ran no thread. Its rates say nothing then. */
+  final List<TimeRange> absences = new ArrayList<>();
+
+  long firstAt = Long.MAX_VALUE;
+
+  Node(Resource resource, String nodeId, int steps) {
+    this.resource = resource;
+    this.nodeId = nodeId;
+    mesh = MeshId.of(resource);
+    spans = new float[steps];
+    latest = new long[steps];
+  }
+
+  void add(int step, long at, long count) {
+    spans[step] += (float) count;
+    latest[step] = Math.max(latest[step], at);
+    firstAt = Math.min(firstAt, at);
+  }
+
+  /** The latest start of a span before a step; 0 if there is none. */
+  long lastBefore(int step) {
+    return Arrays.stream(latest, 0, step).max().orElse(0);
+  }
+
+  String service() {
+    return resource.service();
+  }
+
+  boolean isAbsentAt(long time, long margin) {
+    return absences.stream().anyMatch(each -> each.widenedBy(margin).contains(time));
+  }
+}

@@ -1,0 +1,390 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.runtime.Amounts;
+import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.model.runtime.Launch;
+import io.meshspan.query.analysis.SelfTime;
+import io.meshspan.query.changes.Change.Chart;
+import io.meshspan.query.changes.Change.Type;
+import io.meshspan.query.changes.ChangeScan.Source;
+import io.meshspan.query.changes.Examples.Choice;
+import io.meshspan.query.changes.Examples.Example;
+import io.meshspan.query.runtime.RuntimeScan;
+import io.meshspan.store.model.LogSpans;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.CallTarget;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes the shifts of operations. One that follows from another is a part of that one's line.
+ */
+final class OperationChanges {
+  /** More shifts than this have too few examples each, and would not fit into a report. */
+  private static final int MAX_SHIFTS = 200;
+
+  private static final int MAX_NAMED = 3;
+
+  /** An activity explains a slow operation if it takes this share of the time. */
+  private static final double MIN_ACTIVITY_SHARE = 0.2;
+
+  /** Why a shift's spans fail or are slow, and an example. Equal keys are the same reason. */
+  private record Reason(String key, String text, Optional<Example> example, String stack) {}
+
+  private final ChangeScan scan;
+  private final Window window;
+  private final Map<Shift, Choice> choices;
+
+  private OperationChanges(ChangeScan scan, Map<Shift, Choice> choices) {
+    this.scan = scan;
+    this.choices = choices;
+    window = scan.window;
+  }
+
+  static void report(ChangeScan scan, OperationScan reader, Collection<Operation> operations) {
+    List<Shift> shifts = new ArrayList<>();
+    for (Operation operation : operations) {
+      List<Shift> own = Shift.of(operation, scan.window);
+      scan.observed(Source.OPERATIONS, own.isEmpty() ? 1 : 0);
+      own.stream()
+          .filter(each -> !isReportedElsewhere(each, scan) && !isPartOfFailure(each, own))
+          .forEach(shifts::add);
+    }
+    shifts.sort(
+        Comparator.comparing((Shift it) -> it.type).thenComparingInt(it -> it.stretch.from()));
+    if (!scan.hasRoom(shifts.size() - 1, MAX_SHIFTS, "operations")) {
+      shifts.subList(MAX_SHIFTS, shifts.size()).clear();
+    }
+    new OperationChanges(scan, Examples.of(scan, reader, shifts)).report();
+  }
+
+  private static boolean isReportedElsewhere(Shift shift, ChangeScan scan) {
+    long middle = scan.window.timeOf(shift.stretch.from() + 1);
+    if (shift.type == Type.NEW) {
+      // All operations of a new service are new.
+      return scan.declarations.isTyped(shift.operation.key.name())
+          || scan.nodes().stream()
+              .noneMatch(
+                  it ->
+                      it.service().equals(shift.operation.key.service())
+                          && it.firstAt < scan.window.start);
+    }
+    return shift.isDrop()
+        && shift.nodes.stream().allMatch(it -> it.isAbsentAt(middle, Launch.STARTING / 2));
+  }
+
+  /** A few spans that only just succeed add nothing to many that fail. */
+  private static boolean isPartOfFailure(Shift shift, List<Shift> ofOperation) {
+    return shift.type == Type.SLOWER
+        && ofOperation.stream()
+            .anyMatch(
+                it ->
+                    it.type == Type.FAILING
+                        && it.stretch.from() <= shift.stretch.from() + 2
+                        && it.stretch.sum(it.series.failed)
+                            > 2 * shift.stretch.sum(shift.series.slow));
+  }
+
+  private void report() {
+    Map<Shift, List<Shift>> followers = new LinkedHashMap<>();
+    for (Shift each : choices.keySet()) {
+      followers.computeIfAbsent(rootOf(each), any -> new ArrayList<>()).add(each);
+    }
+    Map<Shift, Reason> reasons = new HashMap<>();
+    Map<List<Object>, List<Shift>> alike = new LinkedHashMap<>();
+    for (Shift each :
+        followers.keySet().stream().sorted(Comparator.comparingLong(this::onset)).toList()) {
+      Reason reason = reasons.computeIfAbsent(each, this::reasonOf);
+      boolean isMerged = each.type == Type.FAILING || each.type == Type.SLOWER;
+      alike
+          .computeIfAbsent(
+              isMerged ? sameAs(each, reason) : List.of(each), any -> new ArrayList<>())
+          .add(each);
+    }
+    for (List<Shift> same : alike.values()) {
+      List<Shift> others = new ArrayList<>();
+      same.forEach(each -> others.addAll(followers.get(each)));
+      others.removeAll(same);
+      report(same, reasons.get(same.get(0)), others);
+    }
+  }
+
+  /** Equal for the shifts that are one line. A protocol's spans differ in their peers. */
+  private List<Object> sameAs(Shift shift, Reason reason) {
+    Operation.Key key = shift.operation.key;
+    if (!scan.declarations.isTyped(key.name())) {
+      return List.of(
+          shift.type, key.service(), reason.key().isEmpty() ? key.subject() : reason.key());
+    }
+    double mean = shift.stretch.sum(shift.series.seconds) / shift.stretch.sum(shift.series.spans);
+    return List.of(
+        shift.type,
+        key.name(),
+        reason.key(),
+        shift.type == Type.SLOWER ? Math.getExponent(mean) >> 1 : 0);
+  }
+
+  /** Follows the origin that most examples have. Of a cycle, the first shift is the root. */
+  private Shift rootOf(Shift shift) {
+    List<Shift> path = new ArrayList<>();
+    for (Shift next = shift; next != null; ) {
+      if (path.contains(next)) {
+        List<Shift> cycle = path.subList(path.indexOf(next), path.size());
+        return choices.keySet().stream().filter(cycle::contains).findFirst().orElseThrow();
+      }
+      path.add(next);
+      List<Example> examples = choices.get(next).shifted;
+      List<Shift> origins = examples.stream().flatMap(each -> each.origin().stream()).toList();
+      next = 3 * origins.size() > 2 * examples.size() ? mostCommon(origins, each -> each) : null;
+    }
+    return path.get(path.size() - 1);
+  }
+
+  /** Returns null if there are none. */
+  private static <T> T mostCommon(List<T> all, Function<T, Object> key) {
+    Map<Object, Long> counts =
+        all.stream().collect(Collectors.groupingBy(key, Collectors.counting()));
+    return all.stream().max(Comparator.comparing(it -> counts.get(key.apply(it)))).orElse(null);
+  }
+
+  private long onset(Shift shift) {
+    return shift.nodes.stream().mapToLong(node -> onset(shift, node)).min().orElseThrow();
+  }
+
+  private long onset(Shift shift, Node node) {
+    long begin = window.timeOf(shift.stretch.from());
+    long own = choices.get(shift).onsets.getOrDefault(node, begin);
+    boolean isStanding =
+        shift.type == Type.DIFFERS
+            || (shift.type == Type.FAILING
+                && 4 * window.before(shift.series.failed) > window.before(shift.series.spans));
+    return isStanding ? Fact.STANDING : shift.isDrop() ? Math.max(own, begin - window.step) : own;
+  }
+
+  private void report(List<Shift> same, Reason reason, List<Shift> followers) {
+    Shift shift = same.get(0);
+    Choice choice = choices.get(shift);
+    String contrast = shift.isDrop() ? "" : Contrast.of(choice.shifted, choice.usual);
+    boolean isRate = shift.type != Type.FAILING && shift.type != Type.SLOWER;
+    String text =
+        title(shift)
+            + figures(shift)
+            + reason.text()
+            + (contrast.isEmpty() ? "" : ", with " + contrast)
+            + names(". The same: ", same.subList(1, same.size()), shift)
+            + names(isRate ? ", and below it " : ". Also in its callers: ", followers, shift);
+    Set<Node> named = new HashSet<>();
+    for (Shift each : same) {
+      for (Node node : each.nodes) {
+        if (named.add(node)) {
+          Fact fact =
+              scan.add(shift.type, shift, node, onset(each, node), text)
+                  .until(shift.stretch.until(window))
+                  .chart(() -> chart(shift))
+                  .weight(
+                      followers.size() + (shift.operation.key.kind() == SpanKind.CLIENT ? 0 : 0.5));
+          reason
+              .example()
+              .or(() -> choice.shifted.stream().findFirst())
+              .ifPresent(it -> fact.example(it.span().traceId(), reason.stack()));
+        }
+      }
+    }
+  }
+
+  private String title(Shift shift) {
+    String target =
+        choices.get(shift).shifted.stream()
+            .limit(1)
+            .flatMap(it -> CallTarget.of(it.span()).stream())
+            .filter(it -> it.type() == CallTarget.Type.DATABASE)
+            .map(
+                it ->
+                    " ("
+                        + CodeNames.line(
+                            it.address().isEmpty()
+                                ? it.name()
+                                : it.name().replace(it.address(), ""),
+                            60)
+                        + ")")
+            .collect(Collectors.joining());
+    return shift.operation.title() + target;
+  }
+
+  private static String names(String prefix, List<Shift> shifts, Shift lead) {
+    // A call from a client is the same as its server's span.
+    boolean hasServers = shifts.stream().anyMatch(it -> it.operation.key.kind() != SpanKind.CLIENT);
+    List<String> names =
+        shifts.stream()
+            .filter(
+                it -> !hasServers || lead.isDrop() || it.operation.key.kind() != SpanKind.CLIENT)
+            .map(
+                it ->
+                    it.operation.title()
+                        + (it.operation.key.service().equals(lead.operation.key.service())
+                                || it.operation.key.name().equals(lead.operation.key.name())
+                            ? ""
+                            : " of " + CodeNames.line(it.operation.key.service(), 60)))
+            .distinct()
+            .filter(it -> !it.equals(lead.operation.title()))
+            .toList();
+    return names.isEmpty() ? "" : prefix + Words.list(names, MAX_NAMED, ", ");
+  }
+
+  private String figures(Shift shift) {
+    Operation.Series series = shift.series;
+    Operation.Series all = shift.operation.sum(shift.operation.nodes.keySet());
+    Operation.Series usual = window.before(series.spans) > 0 ? series : all;
+    double spans = shift.stretch.sum(series.spans);
+    double seconds = shift.stretch.sum(series.seconds);
+    String ofAll = " of " + Amounts.number(spans);
+    return switch (shift.type) {
+      case FAILING ->
+          " failed "
+              + Amounts.number(shift.stretch.sum(series.failed))
+              + ofAll
+              + " times"
+              + (window.before(usual.failed) == 0
+                  ? ""
+                  : " (before: "
+                      + Amounts.percent(window.before(usual.failed) / window.before(usual.spans))
+                      + ")");
+      case SLOWER ->
+          ": %s → %s on average, %s%s slow"
+              .formatted(
+                  Amounts.seconds(Shift.usualSeconds(usual, window)),
+                  Amounts.seconds(seconds / spans),
+                  Amounts.number(shift.stretch.sum(series.slow)),
+                  ofAll);
+      case DIFFERS ->
+          " takes %s on average, but %s on peers"
+              .formatted(
+                  Amounts.seconds(seconds / spans),
+                  Amounts.seconds(
+                      (shift.stretch.sum(all.seconds) - seconds)
+                          / (shift.stretch.sum(all.spans) - spans)));
+      case NEW ->
+          ", " + Words.times(spans) + ", " + Amounts.seconds(seconds / spans) + " on average";
+      default ->
+          ": %s/s → %s/s"
+              .formatted(
+                  Amounts.number(Shift.usualRate(series, window)),
+                  Amounts.number(spans / window.seconds(shift.stretch.length())));
+    };
+  }
+
+  private Chart chart(Shift shift) {
+    Operation.Series series = shift.series;
+    return switch (shift.type) {
+      case FAILING -> window.chart("% failed", i -> 100 * series.failed[i] / series.spans[i]);
+      case SLOWER, DIFFERS ->
+          window.chart("ms on average", i -> 1000 * series.seconds[i] / series.spans[i]);
+      default -> window.rateChart("spans", series.spans);
+    };
+  }
+
+  private Reason reasonOf(Shift shift) {
+    List<Example> examples = choices.get(shift).shifted;
+    Reason none = new Reason("", "", Optional.empty(), "");
+    if (examples.isEmpty()) {
+      return none;
+    }
+    return switch (shift.type) {
+      case FAILING -> mostCommon(examples.stream().map(this::errorOf).toList(), Reason::key);
+      case SLOWER, DIFFERS, NEW -> activityOf(examples).orElse(none);
+      default -> none;
+    };
+  }
+
+  private Reason errorOf(Example example) {
+    Span span = example.span();
+    SpanFields fields = SpanFields.of(span);
+    Optional<SpanFields> thrown =
+        span.events().stream()
+            .filter(each -> each.name().equals(LogSpans.EXCEPTION_EVENT))
+            .map(each -> SpanFields.of(each.attributes()))
+            .filter(each -> each.text(LogSpans.SEVERITY).isEmpty()) // see Change.logText
+            .reduce((first, last) -> last);
+    String exception = thrown.map(Words::exception).orElse("");
+    String message = CodeNames.line(span.status().message(), 160);
+    long status = OperationScan.httpStatus(fields);
+    String error =
+        Stream.of(
+                status > 0 ? "HTTP " + status : "",
+                fields
+                    .optionalText("rpc.grpc.status_code")
+                    .map(it -> "gRPC status " + it)
+                    .orElse(""),
+                exception.isEmpty() && status <= 0
+                    ? CodeNames.ofClass(fields.text("error.type"))
+                    : "",
+                exception.isEmpty() ? message : exception)
+            .filter(each -> !each.isEmpty())
+            .collect(Collectors.joining(", "));
+    String details = scan.declarations.describe(span.name(), List.of(fields));
+    return new Reason(
+        Words.masked(error),
+        (span.durationNanos() >= Window.SECOND / 2
+                ? ", after " + Words.duration(span.durationNanos())
+                : "")
+            + (error.isEmpty() ? "" : ": " + error)
+            + (details.isEmpty() ? "" : " (" + details + ")"),
+        Optional.of(example),
+        thrown.map(it -> RuntimeScan.stack(it, AttributeNames.EXCEPTION_STACKTRACE)).orElse(""));
+  }
+
+  private static Optional<Reason> activityOf(List<Example> examples) {
+    Map<String, Double> shares = new HashMap<>();
+    Map<String, Reason> reasons = new HashMap<>();
+    double selfShare = 0;
+    for (Example example : examples) {
+      double whole = (double) Math.max(1, example.span().durationNanos()) * examples.size();
+      selfShare += (double) example.self().selfNanos() / whole;
+      for (SelfTime.Part part : example.self().parts()) {
+        shares.merge(part.label(), (double) part.durationNanos() / whole, Double::sum);
+        String text =
+            part.samples().stream()
+                .findFirst()
+                .map(it -> Words.activity(it.activity()))
+                .orElse(part.label());
+        reasons.merge(
+            part.label(),
+            new Reason(part.label(), text, Optional.of(example), part.stack().orElse("")),
+            BinaryOperator.maxBy(Comparator.comparingInt(it -> it.text().length())));
+      }
+    }
+    Optional<Reason> sampled =
+        shares.entrySet().stream()
+            .max(Map.Entry.<String, Double>comparingByValue().thenComparing(Map.Entry::getKey))
+            .filter(it -> it.getValue() >= MIN_ACTIVITY_SHARE)
+            .map(
+                it -> {
+                  Reason reason = reasons.get(it.getKey());
+                  String text =
+                      ", "
+                          + Amounts.percent(Math.min(1, it.getValue()))
+                          + " of the time "
+                          + reason.text();
+                  return new Reason(reason.key(), text, reason.example(), reason.stack());
+                });
+    boolean hasChildren = examples.stream().anyMatch(each -> each.children() > 0);
+    String self = ", " + Amounts.percent(selfShare) + " self time";
+    return sampled.or(
+        () -> Optional.of(new Reason("", self, Optional.empty(), "")).filter(any -> hasChildren));
+  }
+}

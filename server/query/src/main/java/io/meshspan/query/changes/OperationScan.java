@@ -1,0 +1,146 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.query.protocols.SpanColumns;
+import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanGrouping;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
+import io.meshspan.store.node.ProcessIdentity;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Sums all operations from the store's columns. Its cost hardly depends on their attributes. */
+final class OperationScan {
+  /** Each takes about 4 KB. */
+  private static final int MAX_SERIES = 10_000;
+
+  private static final int FIRST_HTTP_ERROR = 400;
+
+  private static final List<String> HOSTS =
+      List.of("peer.service", "server.address", "net.peer.name");
+  private static final List<String> PORTS = List.of("server.port", "net.peer.port");
+  private static final List<String> HTTP_STATUS =
+      List.of("http.response.status_code", "http.status_code");
+
+  /** Where a span is counted. */
+  record Place(Operation operation, Node node, Operation.Series series) {}
+
+  private final ChangeScan scan;
+  private final Window window;
+  private final SpanColumns columns;
+  private final Map<Operation.Key, Operation> operations = new LinkedHashMap<>();
+  private final Map<String, Long> typedSpans = new HashMap<>();
+  private int seriesCount;
+
+  OperationScan(ChangeScan scan) {
+    this.scan = scan;
+    window = scan.window;
+    columns =
+        new SpanColumns(
+            Stream.concat(
+                Stream.of(HOSTS, PORTS, HTTP_STATUS).flatMap(List::stream),
+                scan.declarations.subjectKeys()));
+  }
+
+  /** Also counts the spans of each node, and passes the resources of nodes to the settings. */
+  Collection<Operation> read(Predicate<String> names, SettingChanges settings) {
+    SpanGrouping grouping = new SpanGrouping(window.from, window.step, true, true);
+    for (TimeRange part :
+        List.of(
+            new TimeRange(window.from, Math.max(window.from, window.start - 1)), window.range())) {
+      scan.queries.sum(
+          columns.projection(part, scan.named(names)),
+          grouping,
+          scan.inTime(
+              spans -> {
+                SpanFields fields = columns.fieldsOf(spans);
+                SeriesKey series = spans.series();
+                long at = spans.startEpochNanos();
+                Node node = scan.node(series.resource(), fields.text(ProcessIdentity.NODE_ID), at);
+                if (node == null) {
+                  return;
+                }
+                int step = window.indexOf(at);
+                node.add(step, at, spans.count());
+                if (scan.declarations.isTyped(series.name())) {
+                  typedSpans.merge(series.name(), spans.count(), Long::sum);
+                }
+                settings.addVersion(node, series.resource(), at);
+                Place place = add(node, series.name(), series.kind(), fields);
+                if (place != null) {
+                  place
+                      .operation()
+                      .add(place.series(), spans, step, isFailed(series.status(), fields), window);
+                }
+              }));
+    }
+    return operations.values();
+  }
+
+  SpanColumns columns() {
+    return columns;
+  }
+
+  /** A server's span is no error if it refuses a request, but that is a change too. */
+  static boolean isFailed(Status.Code status, SpanFields fields) {
+    return status == Status.Code.ERROR || httpStatus(fields) >= FIRST_HTTP_ERROR;
+  }
+
+  static long httpStatus(SpanFields fields) {
+    return Math.max(fields.number(HTTP_STATUS.get(0)), fields.number(HTTP_STATUS.get(1)));
+  }
+
+  /** Returns null for a status, and if there are too many operations. */
+  private Place add(Node node, String name, SpanKind kind, SpanFields fields) {
+    Place known = find(node, name, kind, fields);
+    if (known != null
+        || scan.declarations.isStatus(name)
+        || !scan.hasRoom(seriesCount++, MAX_SERIES, "operations")) {
+      return known;
+    }
+    Operation operation =
+        operations.computeIfAbsent(
+            keyOf(node, name, kind, fields), key -> new Operation(key, window.steps));
+    Operation.Series series = new Operation.Series(window.steps);
+    operation.nodes.put(node, series);
+    return new Place(operation, node, series);
+  }
+
+  /** Returns null if the span was not counted. The node may be null. */
+  Place find(Node node, String name, SpanKind kind, SpanFields fields) {
+    Operation operation =
+        node == null || scan.declarations.isStatus(name)
+            ? null
+            : operations.get(keyOf(node, name, kind, fields));
+    Operation.Series series = operation == null ? null : operation.nodes.get(node);
+    return series == null ? null : new Place(operation, node, series);
+  }
+
+  private Operation.Key keyOf(Node node, String name, SpanKind kind, SpanFields fields) {
+    return new Operation.Key(node.mesh, node.service(), name, kind, subjectOf(name, kind, fields));
+  }
+
+  /** The number of typed spans with each name. */
+  Map<String, Long> typedSpans() {
+    return typedSpans;
+  }
+
+  private String subjectOf(String name, SpanKind kind, SpanFields fields) {
+    if (scan.declarations.isTyped(name)) {
+      return scan.declarations.subjectOf(name, fields);
+    } else if (kind != SpanKind.CLIENT && kind != SpanKind.PRODUCER) {
+      return "";
+    }
+    return fields
+        .firstText(HOSTS)
+        .map(host -> "to " + host + fields.firstText(PORTS).map(port -> ":" + port).orElse(""))
+        .orElse("");
+  }
+}

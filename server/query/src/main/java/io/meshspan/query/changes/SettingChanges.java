@@ -1,0 +1,225 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.model.runtime.Launch;
+import io.meshspan.model.runtime.NodeSettings;
+import io.meshspan.model.runtime.SettingChange;
+import io.meshspan.model.runtime.SettingDifference;
+import io.meshspan.model.runtime.SettingsReport;
+import io.meshspan.query.changes.Change.Type;
+import io.meshspan.query.changes.ChangeScan.Source;
+import io.meshspan.store.SpanCursor;
+import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.TraceId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Finds the settings and versions that have changed, or that differ from those of peers. */
+final class SettingChanges {
+  private static final int MAX_VALUES = 1_000_000;
+  private static final int MAX_LISTENERS = 10_000;
+  private static final String HIDDEN = "a hidden value";
+  private static final String LIBRARY = "library ";
+
+  /** A server that lets the system choose its port gets one from here on, and another each time. */
+  private static final Pattern CHOSEN_PORT = Pattern.compile(".*:([4-6]\\d|3[2-9])\\d{3}");
+
+  private static final String VERSION = "service.version";
+
+  /** A cluster gains members and topics in its first minute. That is no earlier change. */
+  private static final long FORMING = 60 * Window.SECOND;
+
+  private record Sent(
+      Node node, String launch, boolean isYoung, SettingsReport report, TraceId trace) {}
+
+  private record Version(Node node, String value) {}
+
+  private record Listening(Node node, List<String> addresses) {}
+
+  private record History(String name, Sent first, List<String> values) {}
+
+  private final ChangeScan scan;
+  private final Map<List<Object>, History> histories = new LinkedHashMap<>();
+  private final List<Sent> reports = new ArrayList<>();
+  private int values;
+
+  /** The start of the latest process that had each set of addresses. */
+  private final Map<Listening, Long> listeners = new HashMap<>();
+
+  /** The first span of each version of a node. */
+  private final Map<Version, Long> versions = new HashMap<>();
+
+  SettingChanges(ChangeScan scan) {
+    this.scan = scan;
+  }
+
+  void add(Node node, SpanCursor span, SpanFields fields) {
+    if (scan.hasRoom(values, MAX_VALUES, "settings")) {
+      SettingsReport report = SettingsReport.read(span.startEpochNanos(), fields);
+      values += 1 + report.values().size();
+      reports.add(
+          new Sent(
+              node,
+              Launch.read(fields).id(),
+              fields.nanos(AttributeNames.RUNTIME_UPTIME) < FORMING,
+              report,
+              span.traceId()));
+    }
+  }
+
+  void addListeners(Node node, SpanCursor span, SpanFields fields) {
+    List<String> addresses =
+        fields.texts(AttributeNames.RUNTIME_TCP_LISTENERS).stream()
+            .filter(it -> !CHOSEN_PORT.matcher(it).matches())
+            .sorted()
+            .toList();
+    if (!addresses.isEmpty() && scan.hasRoom(listeners.size(), MAX_LISTENERS, "addresses")) {
+      long started =
+          span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_UPTIME));
+      listeners.merge(new Listening(node, addresses), started, Math::max);
+    }
+  }
+
+  /** A process opens its ports one by one, so only an address that replaces another counts. */
+  private void reportListeners() {
+    Map<Node, List<String>> before = new HashMap<>();
+    listeners.entrySet().stream()
+        .sorted(
+            Map.Entry.<Listening, Long>comparingByValue()
+                .thenComparing(it -> it.getKey().addresses().size()))
+        .forEach(
+            each -> {
+              List<String> now = each.getKey().addresses();
+              List<String> old = before.put(each.getKey().node(), now);
+              if (old != null
+                  && each.getValue() >= scan.window.start
+                  && !old.containsAll(now)
+                  && !now.containsAll(old)) {
+                String text =
+                    "listening addresses: "
+                        + Words.list(old, 3, ", ")
+                        + " → "
+                        + Words.list(now, 3, ", ");
+                scan.add(Type.SETTING, "listeners", each.getKey().node(), each.getValue(), text)
+                    .weight(2);
+              }
+            });
+  }
+
+  void addVersion(Node node, Resource resource, long at) {
+    resource.text(VERSION).ifPresent(it -> versions.merge(new Version(node, it), at, Math::min));
+  }
+
+  void report() {
+    reportVersions();
+    reportListeners();
+    reports.sort(Comparator.comparingLong(each -> each.report().at()));
+    Map<Node, NodeSettings> nodes = new LinkedHashMap<>();
+    Map<String, Node> launched = new HashMap<>();
+    for (Sent each : reports) {
+      // A restart may change an instance's ID, but keeps its launch.
+      Node earlier = each.launch().isEmpty() ? null : launched.put(each.launch(), each.node());
+      if (earlier != null
+          && !nodes.containsKey(each.node())
+          && earlier.isAbsentAt(each.report().at(), 0)) {
+        nodes.put(each.node(), nodes.remove(earlier));
+      }
+      for (SettingChange change :
+          nodes.computeIfAbsent(each.node(), any -> new NodeSettings()).add(each.report())) {
+        add(change, each);
+      }
+      scan.observed(Source.SETTINGS, 0);
+    }
+    histories.values().forEach(this::report);
+    Map<List<Object>, List<NodeSettings>> peers = new HashMap<>();
+    nodes.forEach(
+        (node, own) -> peers.computeIfAbsent(groupOf(node), any -> new ArrayList<>()).add(own));
+    nodes.forEach((node, own) -> reportDifferences(node, own, peers.get(groupOf(node))));
+  }
+
+  private static List<Object> groupOf(Node node) {
+    return List.of(node.mesh, node.service());
+  }
+
+  /** A setting often takes minutes to do harm, so the changes of the baseline count too. */
+  private void add(SettingChange change, Sent sent) {
+    if (change.at() >= scan.window.start
+        || (scan.window.isBaseline(change.at()) && (change.isAtRestart() || !sent.isYoung()))) {
+      String name = nameOf(change.scope(), change.name());
+      History history =
+          histories.computeIfAbsent(
+              List.of(sent.node(), name),
+              any -> new History(name, sent, new ArrayList<>(List.of(shown(change.previous())))));
+      history.values().add(shown(change.value()));
+    }
+  }
+
+  private void report(History history) {
+    String text = history.name() + ": " + Words.sequence(history.values());
+    Sent first = history.first();
+    String last = history.values().get(history.values().size() - 1);
+    scan.add(Type.SETTING, List.of(history.name(), last), first.node(), first.report().at(), text)
+        .example(first.trace(), "")
+        .weight(last.equals(HIDDEN) || history.name().startsWith(LIBRARY) ? 0 : 1);
+  }
+
+  private void reportDifferences(Node node, NodeSettings own, List<NodeSettings> peers) {
+    for (SettingDifference each : SettingDifference.of(own, peers)) {
+      if (!each.isExpected()) {
+        String text = nameOf(each.scope(), each.name()) + " is " + shown(each.value()) + ", but ";
+        text += shown(each.usual()) + " on " + each.peers() + " peers";
+        scan.add(Type.DIFFERS, List.of(each.name(), each.value()), node, Fact.STANDING, text);
+      }
+    }
+  }
+
+  private static String nameOf(String scope, String name) {
+    if (scope.equals(NodeSettings.LIBRARIES)) {
+      return LIBRARY + name;
+    }
+    return NodeSettings.SCOPES.contains(scope) ? name : name + " of " + scope;
+  }
+
+  private static String shown(String value) {
+    return NodeSettings.isShown(value) ? value : value.isEmpty() ? "not set" : HIDDEN;
+  }
+
+  private void reportVersions() {
+    Map<List<Object>, List<String>> known = new HashMap<>();
+    Map<List<Object>, Long> since = new HashMap<>();
+    for (Map.Entry<Version, Long> each :
+        versions.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      Version version = each.getKey();
+      List<String> all = known.computeIfAbsent(groupOf(version.node()), any -> new ArrayList<>());
+      if (!all.contains(version.value())) {
+        all.add(version.value());
+        since.put(List.of(groupOf(version.node()), version.value()), each.getValue());
+      }
+      int index = all.indexOf(version.value());
+      long at = since.get(List.of(groupOf(version.node()), version.value()));
+      if (index > 0) {
+        boolean isNew = at > scan.window.from + 2 * Launch.STARTING;
+        String text =
+            CodeNames.line(
+                isNew
+                    ? VERSION + ": " + all.get(index - 1) + " → " + version.value()
+                    : VERSION + " is " + version.value() + ", but " + all.get(0) + " on peers",
+                200);
+        scan.add(
+                isNew ? Type.SETTING : Type.DIFFERS,
+                text,
+                version.node(),
+                isNew ? each.getValue() : Fact.STANDING,
+                text)
+            .weight(2);
+      }
+    }
+  }
+}

@@ -1,0 +1,232 @@
+package io.meshspan.query.changes;
+
+import io.meshspan.query.changes.Change.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** A stretch in which an operation fails, is slow, or has another rate, on some of its nodes. */
+final class Shift {
+  /** Chance reaches this log-likelihood ratio once in 8,000 tries. */
+  private static final double MIN_SCORE = 9;
+
+  /** The scores look for these multiples of the baseline, and find about half of them too. */
+  private static final double FAILURE_FACTOR = 5;
+
+  private static final double SLOW_FACTOR = 6;
+  private static final double MORE_FACTOR = 4;
+  private static final double FEWER_FACTOR = 0.15;
+
+  /** The share of spans that may fail in any operation. */
+  private static final double MIN_FAILED_SHARE = 0.004;
+
+  /** The share that may be slow, or fail in an operation without a baseline. */
+  private static final double UNUSUAL_SHARE = 0.04;
+
+  /** This many failures are a change for an operation that had none. */
+  private static final int MIN_FAILURES = 3;
+
+  /** A shorter slowdown is a hiccup, unless it goes on, or its spans take this long. */
+  private static final double MIN_SECONDS = 10;
+
+  private static final double LONG_SPAN_SECONDS = 1;
+
+  /** An operation has stopped after this many of its longest gaps in the baseline. */
+  private static final int GAP_FACTOR = 3;
+
+  /** A rare operation is missing from many baselines, so a new one needs this many spans. */
+  static final int MIN_NEW_SPANS = 8;
+
+  /** A node differs if its spans take this many times as long as those of any peer. */
+  private static final double PEER_FACTOR = 4;
+
+  private static final double MIN_PEER_SECONDS = 0.02;
+  private static final int MIN_PEER_SPANS = 20;
+
+  final Type type;
+  final Operation operation;
+  final List<Node> nodes;
+  final Stretch stretch;
+
+  /** The sums of the nodes. */
+  final Operation.Series series;
+
+  private Shift(Type type, Operation operation, List<Node> nodes, Stretch stretch) {
+    this.type = type;
+    this.operation = operation;
+    this.nodes = nodes;
+    this.stretch = stretch;
+    series = operation.sum(nodes);
+  }
+
+  /** Tests the sum of all nodes first, which has the most spans, and then each node. */
+  static List<Shift> of(Operation operation, Window window) {
+    Operation.Series all = operation.sum(operation.nodes.keySet());
+    List<Shift> shifts = new ArrayList<>();
+    for (Type type :
+        List.of(Type.FAILING, Type.SLOWER, Type.NEW, Type.MORE, Type.STOPPED, Type.FEWER)) {
+      if (type == Type.FEWER && shifts.stream().anyMatch(it -> it.type == Type.STOPPED)) {
+        continue;
+      }
+      Optional<Stretch> overall = find(type, all, all, window);
+      Map<Node, Stretch> found = new LinkedHashMap<>();
+      operation.nodes.forEach(
+          (node, own) ->
+              (overall.isPresent() || operation.nodes.size() == 1
+                      ? overall.filter(it -> takesPart(type, own, all, it, window))
+                      : find(type, own, all, window))
+                  .ifPresent(it -> found.put(node, it)));
+      found.values().stream()
+          .reduce(Stretch::union)
+          .ifPresent(it -> shifts.add(new Shift(type, operation, List.copyOf(found.keySet()), it)));
+    }
+    if (shifts.isEmpty()) {
+      standing(operation, all, window).ifPresent(shifts::add);
+    }
+    return shifts;
+  }
+
+  private static Optional<Stretch> find(
+      Type type, Operation.Series own, Operation.Series all, Window window) {
+    Stretch range = new Stretch(window.first, window.steps);
+    return switch (type) {
+      case FAILING -> failing(own, window.before(own.spans) > 0 ? own : all, range, window);
+      case SLOWER ->
+          Stretch.shifted(
+                  range, own.slow, i -> UNUSUAL_SHARE * own.spans[i], SLOW_FACTOR, MIN_SCORE)
+              .filter(it -> isSlow(own, all, it, window))
+              .or(() -> longSpans(own, all, window));
+      case NEW ->
+          Optional.of(range)
+              .filter(it -> window.before(all.spans) == 0 && own.equals(all))
+              .filter(
+                  it -> it.sum(own.spans) >= MIN_NEW_SPANS || it.sum(own.seconds) >= MIN_SECONDS);
+      case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR);
+      default -> rate(own.spans, type == Type.MORE ? MORE_FACTOR : FEWER_FACTOR, window);
+    };
+  }
+
+  private static Optional<Stretch> failing(
+      Operation.Series own, Operation.Series usual, Stretch range, Window window) {
+    double before = window.before(usual.failed);
+    double spans = window.before(usual.spans);
+    double share = spans == 0 ? UNUSUAL_SHARE : Math.max(MIN_FAILED_SHARE, before / spans);
+    boolean isMostlyFailing = 2 * range.sum(own.failed) >= range.sum(own.spans);
+    double minScore = before > 0 ? MIN_SCORE : isMostlyFailing ? 0 : MIN_FAILURES + 1;
+    return Stretch.shifted(range, own.failed, i -> share * own.spans[i], FAILURE_FACTOR, minScore);
+  }
+
+  private static boolean isSlow(
+      Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
+    double mean = stretch.sum(own.seconds) / stretch.sum(own.spans);
+    return mean > 2 * usualSeconds(window.before(own.spans) > 0 ? own : all, window)
+        && (window.seconds(stretch.length() - 1) >= MIN_SECONDS
+            || mean >= LONG_SPAN_SECONDS
+            || stretch.to() > window.settled);
+  }
+
+  /** Few spans end while an operation hangs, so their lengths count instead. */
+  private static Optional<Stretch> longSpans(
+      Operation.Series own, Operation.Series all, Window window) {
+    double longest =
+        window
+            .baselineSteps()
+            .filter(i -> all.spans[i] > 0)
+            .mapToDouble(i -> all.seconds[i] / all.spans[i])
+            .max()
+            .orElse(Double.NaN);
+    return IntStream.range(window.first, window.steps)
+        .filter(i -> own.slow[i] > 0 && own.seconds[i] >= MIN_SECONDS / 2)
+        .filter(
+            i -> own.seconds[i] / own.spans[i] > Math.max(LONG_SPAN_SECONDS, SLOW_FACTOR * longest))
+        .mapToObj(i -> new Stretch(i, i + 1))
+        .reduce(Stretch::union);
+  }
+
+  private static Optional<Stretch> rate(float[] counts, double factor, Window window) {
+    double[] before = sinceFirst(counts, window);
+    double mean = Arrays.stream(before).average().orElse(0);
+    if (mean == 0 || window.seconds(before.length) < MIN_SECONDS) {
+      return Optional.empty();
+    }
+    // Requests come in bursts, which a Poisson process does not.
+    double dispersion =
+        Arrays.stream(before).map(it -> (it - mean) * (it - mean) / mean).average().orElseThrow();
+    double uncertainty = 1 + 2 / Math.sqrt(mean * before.length);
+    return Stretch.shifted(
+            new Stretch(window.first, window.settled),
+            counts,
+            i -> factor > 1 ? mean * uncertainty : mean / uncertainty,
+            factor,
+            MIN_SCORE * Math.max(1, dispersion))
+        .filter(it -> window.seconds(it.length() - 1) >= MIN_SECONDS);
+  }
+
+  /** The counts of the baseline, from the first step that has any. */
+  private static double[] sinceFirst(float[] counts, Window window) {
+    return window.baselineSteps().mapToDouble(i -> counts[i]).dropWhile(it -> it == 0).toArray();
+  }
+
+  /** Whether a node has its part in a shift of the sum. */
+  private static boolean takesPart(
+      Type type, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
+    double share = stretch.sum(own.spans) / stretch.sum(all.spans);
+    return switch (type) {
+      case FAILING -> 3 * stretch.sum(own.failed) > share * stretch.sum(all.failed);
+      case SLOWER -> 3 * stretch.sum(own.slow) > share * stretch.sum(all.slow);
+      case NEW, MORE ->
+          stretch.sum(own.spans) > 1.5 * usualRate(own, window) * window.seconds(stretch.length());
+      default -> window.before(own.spans) > 0;
+    };
+  }
+
+  /** An operation that fails as it did before, or a node that is slower than its peers. */
+  private static Optional<Shift> standing(
+      Operation operation, Operation.Series all, Window window) {
+    Stretch range = new Stretch(window.first, window.steps);
+    List<Node> failing = new ArrayList<>();
+    TreeMap<Double, Node> byMean = new TreeMap<>();
+    operation.nodes.forEach(
+        (node, own) -> {
+          if (range.sum(own.failed) >= Math.max(MIN_NEW_SPANS, range.sum(own.spans) / 2)) {
+            failing.add(node);
+          } else if (range.sum(own.spans) >= MIN_PEER_SPANS) {
+            byMean.put(range.sum(own.seconds) / range.sum(own.spans), node);
+          }
+        });
+    if (!failing.isEmpty()) {
+      return Optional.of(new Shift(Type.FAILING, operation, failing, range));
+    } else if (byMean.size() > 2
+        && byMean.lastKey() > MIN_PEER_SECONDS + PEER_FACTOR * byMean.lowerKey(byMean.lastKey())) {
+      return Optional.of(
+          new Shift(Type.DIFFERS, operation, List.of(byMean.lastEntry().getValue()), range));
+    }
+    return Optional.empty();
+  }
+
+  /** The median of the steps' means, which a warm-up or a pause does not move. NaN if unknown. */
+  static double usualSeconds(Operation.Series series, Window window) {
+    double[] means =
+        window
+            .baselineSteps()
+            .filter(i -> series.spans[i] > 0)
+            .mapToDouble(i -> series.seconds[i] / series.spans[i])
+            .sorted()
+            .toArray();
+    return means.length == 0 ? Double.NaN : means[means.length / 2];
+  }
+
+  /** In spans per second. */
+  static double usualRate(Operation.Series series, Window window) {
+    return Arrays.stream(sinceFirst(series.spans, window)).average().orElse(0) / window.seconds(1);
+  }
+
+  boolean isDrop() {
+    return type == Type.STOPPED || type == Type.FEWER;
+  }
+}

@@ -1,0 +1,104 @@
+package io.meshspan.query.changes;
+
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Consecutive steps of a {@link Window}, without {@code to}, and the ways to find them. */
+record Stretch(int from, int to) {
+  /** Fewer events say too little about their usual gaps. */
+  private static final int MIN_EVENTS = 4;
+
+  /** What is regular has been there for half of the baseline, or of this many steps. */
+  private static final int MIN_STEADY = 60;
+
+  /** A shorter gap can be a pause, or a late batch. */
+  private static final long MIN_GAP = 8 * Window.SECOND;
+
+  /**
+   * Finds where counts are most likely {@code factor} times their expectation (Page's CUSUM for
+   * Poisson counts).
+   *
+   * @param minScore the least log-likelihood ratio; chance exceeds it about once in e^minScore
+   */
+  static Optional<Stretch> shifted(
+      Stretch within,
+      float[] counts,
+      IntToDoubleFunction expected,
+      double factor,
+      double minScore) {
+    Optional<Stretch> best = Optional.empty();
+    double bestScore = minScore;
+    double score = 0;
+    double logFactor = Math.log(factor);
+    for (int i = within.from, from = i; i < within.to; i++) {
+      score += counts[i] * logFactor - expected.applyAsDouble(i) * (factor - 1);
+      if (score <= 0) {
+        score = 0;
+        from = i + 1;
+      } else if (score > bestScore) {
+        bestScore = score;
+        best = Optional.of(new Stretch(from, i + 1));
+      }
+    }
+    return best;
+  }
+
+  /** Finds the longest gap in the range, if it is {@code factor} times that of the baseline. */
+  static Optional<Stretch> gap(Window window, float[] counts, int factor) {
+    int usual = 0;
+    int events = 0;
+    int seen = 0;
+    int empty = 0;
+    for (int i : window.baselineSteps().dropWhile(i -> counts[i] == 0).toArray()) {
+      seen++;
+      if (counts[i] > 0) {
+        events++;
+        usual = Math.max(usual, empty);
+      }
+      empty = counts[i] > 0 ? 0 : empty + 1;
+    }
+    int from = window.first;
+    while (from > 0 && counts[from - 1] == 0) {
+      from--;
+    }
+    // It was a burst, or had stopped before the range.
+    if (events < MIN_EVENTS
+        || 2 * seen < Math.min(MIN_STEADY, window.baselineSteps().count())
+        || window.first - from > usual + 2) {
+      return Optional.empty();
+    }
+    Stretch longest = new Stretch(0, 0);
+    for (int i = window.first; i < window.settled; i++) {
+      if (counts[i] > 0) {
+        from = i + 1;
+      } else if (i + 1 - from > longest.length()) {
+        longest = new Stretch(from, i + 1);
+      }
+    }
+    int minLength = factor * (usual + 1);
+    return Optional.of(longest)
+        .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);
+  }
+
+  int length() {
+    return to - from;
+  }
+
+  boolean contains(int step) {
+    return step >= from && step < to;
+  }
+
+  Stretch union(Stretch other) {
+    return new Stretch(Math.min(from, other.from), Math.max(to, other.to));
+  }
+
+  double sum(float[] values) {
+    return IntStream.range(from, to).mapToDouble(i -> values[i]).sum();
+  }
+
+  /** Its end; empty if it lasts. */
+  Optional<Long> until(Window window) {
+    return window.until(window.timeOf(to), window.step);
+  }
+}

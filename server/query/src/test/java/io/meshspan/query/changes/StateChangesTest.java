@@ -1,0 +1,103 @@
+package io.meshspan.query.changes;
+
+import static io.meshspan.query.changes.Script.every;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+
+final class StateChangesTest {
+  private final Script script = new Script();
+
+  /** Three members send a status every two seconds. */
+  private void raft(BiFunction<String, Integer, String> status) {
+    for (String id : List.of("n1", "n2", "n3")) {
+      every(
+          2,
+          second ->
+              script.span(
+                  second,
+                  "kv %s mesh.node.id=%<s".formatted(id),
+                  "raft.status",
+                  status.apply(id, (int) second).replace("~", "raft.")));
+    }
+  }
+
+  @Test
+  void aSteadyClusterHasNoChange() {
+    raft((id, second) -> "~term=3; ~leader.id=n1; ~commit.index=" + 10 * second);
+
+    assertThat(script.text()).contains("Nothing has changed. Unchanged: protocol states (1).");
+  }
+
+  @Test
+  void anElectionIsOneLineForAllMembers() {
+    raft((id, second) -> second < 340 ? "~term=3; ~leader.id=n1" : "~term=4; ~leader.id=n2");
+
+    assertThat(script.lines())
+        .containsExactly("08:05:40.0 state n1, n2, n3: raft.status: term 3 → 4, leader.id n1 → n2");
+  }
+
+  @Test
+  void theMemberWhoseCommitsStopIsNamed() {
+    raft(
+        (id, second) -> "~commit.index=" + 10 * (id.equals("n3") ? Math.min(second, 340) : second));
+
+    assertThat(script.lines())
+        .containsExactly("08:05:40.0 state n3: raft.status: commit.index stopped growing for 58 s");
+  }
+
+  @Test
+  void aPositionThatGoesBackIsListed() {
+    raft(
+        (id, second) ->
+            "~commit.index=" + (id.equals("n2") && second >= 340 ? second - 340 : second));
+
+    assertThat(script.lines())
+        .containsExactly(
+            "08:05:40.0 state n2: raft.status: commit.index went back from 338 to 0 (until 08:05:42)");
+  }
+
+  @Test
+  void aMemberThatAlwaysHadAnotherLeaderDiffers() {
+    raft((id, second) -> "~leader.id=" + (id.equals("n3") ? "n3" : "n1"));
+
+    assertThat(script.lines())
+        .containsExactly("throughout differs n3: raft.status: leader.id is n3, but n1 on 2 peers");
+  }
+
+  @Test
+  void aTypedSpanThatTheBaselineLacksIsListedWithItsAttributes() {
+    raft((id, second) -> "~term=3");
+    script.span(350, "kv n2 mesh.node.id=n2", "raft.leader_election", "raft.term=4");
+
+    assertThat(script.lines()).containsExactly("08:05:50.0 new n2: raft.leader_election: term=4");
+  }
+
+  @Test
+  void aConsumerThatSticksAtAPartitionShowsItsLag() {
+    every(
+        5,
+        second -> {
+          int end = 50 * (int) second;
+          String offsets = "consumer_group.partitions=[orders-0,orders-1]; consumer_group.offsets.";
+          script.span(
+              second,
+              "kafka a",
+              "consumer_group.log_status",
+              offsets + "end=[%d,%<d]".formatted(end));
+          script.span(
+              second + 0.1,
+              "kafka a",
+              "consumer_group.status",
+              offsets
+                  + "committed=[%d,%d]; messaging.consumer.group.name=billing"
+                      .formatted(end, Math.min(end, 50 * 330)));
+        });
+
+    assertThat(script.lines())
+        .containsExactly(
+            "08:05:30.1 state kafka: consumer_group.status (consumer.group.name=billing): offsets.committed stopped growing in orders-1 for 65 s, lag 0 → 3,250 in orders-1");
+  }
+}

@@ -1,0 +1,2 @@
+/** Tests change reports on scripted spans. */
+package io.meshspan.query.changes;
