@@ -14,11 +14,15 @@ import io.meshspan.backend.api.health.HealthService;
 import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.mcp.McpApi;
+import io.meshspan.backend.api.meshspan.ChangesApi;
 import io.meshspan.backend.api.meshspan.LintApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.meshspan.UserApi;
 import io.meshspan.backend.api.metrics.MetricsApi;
 import io.meshspan.backend.api.tempo.TempoApi;
+import io.meshspan.backend.changes.AlertExplanations;
+import io.meshspan.backend.changes.ChangeReports;
+import io.meshspan.backend.changes.Suggestions;
 import io.meshspan.backend.diagnosis.BackendDiagnosis;
 import io.meshspan.backend.diagnosis.LocalDiagnosis;
 import io.meshspan.backend.diagnosis.SharedDiagnosis;
@@ -97,6 +101,8 @@ public final class Backend implements AutoCloseable {
   private final NodeDirectory nodes = new NodeDirectory();
   private final BackendDiagnosis diagnosis;
   private final SettingsSource diagnosisSettings;
+  private final Suggestions suggestions;
+  private final AlertExplanations explanations;
   private final FindingsApi findings;
   private final Families families;
   private final LiveLint lint;
@@ -147,12 +153,25 @@ public final class Backend implements AutoCloseable {
                     diagnosisSettings,
                     metrics::recordCalls)
                 .withStoreError(stores::error);
+    this.families = config.families();
+    QueryService queries = queries();
+    Supplier<ChangeReports> reports =
+        () -> ChangeReports.of(queries, diagnosis.source(), diagnosisSettings, scheduler.now());
+    this.suggestions =
+        new Suggestions(
+            config.model(),
+            diagnosis.source(),
+            diagnosis.silences(),
+            reports,
+            diagnosis.suggestionStore());
+    this.explanations = new AlertExplanations(reports, suggestions, scheduler.monitor("changes"));
     this.findings =
-        new FindingsApi(diagnosis.source(), diagnosis.silences(), diagnosisSettings, scheduler);
+        new FindingsApi(
+            diagnosis.source(), diagnosis.silences(), diagnosisSettings, suggestions, scheduler);
+    config.model().ifPresent(any -> metrics.addSuggestions(suggestions));
     metrics.addConsumerGroups(diagnosis::consumerGroups);
     metrics.addDiagnosis(diagnosis.source(), diagnosis.silences(), diagnosis::deliveries);
     metrics.addTasks(scheduler::health);
-    this.families = config.families();
     this.lint = new LiveLint(families, clock);
     this.receivers =
         new Receivers(
@@ -239,7 +258,8 @@ public final class Backend implements AutoCloseable {
         listeners.open(
             ServerSpec.forQueries(
                 ports.metrics(), "metrics", AllowedRoutes.METRICS, this::mountMetrics));
-    diagnosis.start(config.alerting(), page(config));
+    diagnosis.start(config.alerting(), page(config), explanations);
+    startTask("suggestions", suggestions::poll);
     if (diagnosisSettings instanceof SettingsFile file) {
       startReload("diagnosis-settings", file::reload, Duration.ofSeconds(1));
     }
@@ -311,9 +331,11 @@ public final class Backend implements AutoCloseable {
     new LintApi(lint).mount(server);
     UserApi.mount(server, config.access().signOn().flatMap(SignOn::logoutUrl));
     new TimelineApi(diagnosis.source(), queries, clock).mount(server);
+    new ChangesApi(queries, diagnosis.source(), diagnosisSettings, clock).mount(server);
     new McpApi(
             queries,
             diagnosis.source(),
+            suggestions::about,
             diagnosisSettings,
             diagnosis.silences(),
             clock,
@@ -454,6 +476,7 @@ public final class Backend implements AutoCloseable {
       }
       tasks.forEach(RepeatingTask::close);
       diagnosis.close();
+      explanations.close();
       findings.close();
       listeners.close();
       stores.close();

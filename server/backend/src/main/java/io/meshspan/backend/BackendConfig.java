@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.changes.LanguageModel;
 import io.meshspan.backend.family.Families;
 import io.meshspan.backend.page.LogsLink;
 import io.meshspan.backend.page.TraceLink;
@@ -40,7 +41,8 @@ public record BackendConfig(
     AlertingConfig alerting,
     Optional<TraceLink> traceLink,
     List<LogsLink> logsLinks,
-    Families families) {
+    Families families,
+    Optional<LanguageModel> model) {
   public BackendConfig {
     requireNonNull(ports, "ports");
     requireNonNull(data, "data");
@@ -74,7 +76,8 @@ public record BackendConfig(
         AlertingConfig.none(),
         Optional.empty(),
         List.of(),
-        Families.BUILT_IN);
+        Families.BUILT_IN,
+        Optional.empty());
   }
 
   /** Free ports; {@link Backend#ports} returns them. */
@@ -149,6 +152,11 @@ public record BackendConfig(
     return with(copy -> copy.logsLinks = links);
   }
 
+  /** Asks this language model about incidents; empty for none. */
+  public BackendConfig withModel(Optional<LanguageModel> asked) {
+    return with(copy -> copy.model = asked);
+  }
+
   private BackendConfig with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -168,6 +176,7 @@ public record BackendConfig(
     Optional<TraceLink> traceLink = traceLink();
     List<LogsLink> logsLinks = logsLinks();
     Families families = families();
+    Optional<LanguageModel> model = model();
 
     BackendConfig toConfig() {
       return new BackendConfig(
@@ -182,7 +191,8 @@ public record BackendConfig(
           alerting,
           traceLink,
           logsLinks,
-          families);
+          families,
+          model);
     }
   }
 }

@@ -64,6 +64,7 @@ class EveryViewTest {
             arguments("/traces?limit=20&by=name", "median"),
             arguments("/incidents", "Autonomic loop failing"),
             arguments("/incident/1", "Copy as Markdown"),
+            arguments("/changes", "Copy as prompt"),
             arguments("/brokers", "Replication latency"),
             arguments("/topics", "Replication factor"),
             arguments("/topic?name=orders&details=on", "Traced producers"),

@@ -99,7 +99,8 @@ class PageStatesTest {
         config.alerting(),
         config.traceLink(),
         config.logsLinks(),
-        config.families());
+        config.families(),
+        config.model());
   }
 
   @Test

@@ -57,6 +57,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
               "/api/*",
               "/api/dependencies",
               "/api/meshspan/calls",
+              "/api/meshspan/changes",
               "/api/meshspan/compare",
               "/api/meshspan/completion",
               "/api/meshspan/consumers",
@@ -166,6 +167,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
       Set.of(
           "attribute_names",
           "attribute_values",
+          "changes",
           "compare_traces",
           "consumers",
           "critical_path",

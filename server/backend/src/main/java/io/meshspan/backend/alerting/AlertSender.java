@@ -2,16 +2,12 @@ package io.meshspan.backend.alerting;
 
 import io.meshspan.backend.task.TaskMonitor;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,7 +97,7 @@ final class AlertSender implements AutoCloseable {
       }
       return isFinal;
     } catch (IOException | RuntimeException e) {
-      failed(describe(e) + "; retrying until it is back");
+      failed(AlertTarget.describe(e) + "; retrying until it is back");
       return false;
     }
   }
@@ -124,23 +120,6 @@ final class AlertSender implements AutoCloseable {
     String hint = status == 401 || status == 403 ? ", which asks for other credentials" : "";
     failed("status " + status + hint + "; retrying until it is back");
     return false;
-  }
-
-  /** Describes a failure without the exception's message, which may contain the URL. */
-  private static String describe(Exception e) {
-    if (!(e instanceof IOException)) {
-      return "the backend failed with " + e.getClass().getSimpleName();
-    }
-    if (e instanceof UnknownHostException) {
-      return "its host name is unknown";
-    }
-    if (e instanceof SSLException) {
-      return "TLS failed, perhaps as the JDK does not trust its certificate";
-    }
-    if (e instanceof ConnectException) {
-      return "no connection";
-    }
-    return e instanceof SocketTimeoutException ? "no response in time" : "no valid response";
   }
 
   /** Counts a failure, and logs it unless it repeats the previous one. */

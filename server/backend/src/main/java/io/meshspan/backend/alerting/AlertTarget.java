@@ -2,12 +2,17 @@ package io.meshspan.backend.alerting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
@@ -16,8 +21,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 
-/** The URL and headers of an alert receiver. Immutable. Error messages never contain a secret. */
+/**
+ * The URL and headers of an alert receiver or a language model. Immutable. Error messages never
+ * contain a secret.
+ */
 public final class AlertTarget {
   private static final Pattern ADDRESS =
       Pattern.compile(
@@ -124,8 +133,28 @@ public final class AlertTarget {
     return new URI(scheme + "://" + hostAndPort + path + query);
   }
 
-  /** Posts JSON, and returns the status. Follows no redirect, which could leak the headers. */
+  /** Returns the endpoint of OpenAI's chat completions API below this base URL. */
+  public AlertTarget chatCompletionsApi() {
+    String base = path.replaceFirst("(/chat/completions)?/*$", "");
+    String prefix = base.isEmpty() && !path.contains("chat") ? "/v1" : base;
+    return new AlertTarget(scheme, hostAndPort, prefix + "/chat/completions", query, headers);
+  }
+
+  /** A status, and the body if that is 200. */
+  public record Response(int status, String body) {}
+
+  /** Posts JSON, and returns the status. */
   int post(String json) throws IOException {
+    return exchange(json, TIMEOUT, 0).status();
+  }
+
+  /**
+   * Posts JSON. Follows no redirect, which could leak the headers.
+   *
+   * @param timeout of the response's beginning, and again of its body
+   * @param maxBytes of the body that are read
+   */
+  public Response exchange(String json, Duration timeout, int maxBytes) throws IOException {
     // Not HttpClient: it rejects host names with underscores, which containers often have.
     HttpURLConnection connection;
     try {
@@ -134,8 +163,9 @@ public final class AlertTarget {
       throw new IllegalStateException("the address was checked");
     }
     try {
+      byte[] request = json.getBytes(UTF_8);
       connection.setConnectTimeout((int) TIMEOUT.toMillis());
-      connection.setReadTimeout((int) TIMEOUT.toMillis());
+      connection.setReadTimeout((int) timeout.toMillis());
       connection.setInstanceFollowRedirects(false);
       connection.setRequestMethod("POST");
       connection.setRequestProperty("Content-Type", "application/json");
@@ -143,18 +173,56 @@ public final class AlertTarget {
       connection.setRequestProperty("User-Agent", "Meshspan");
       headers.forEach(connection::setRequestProperty);
       connection.setDoOutput(true);
-      try (OutputStream body = connection.getOutputStream()) {
-        body.write(json.getBytes(UTF_8));
+      if (maxBytes > 0) {
+        // Otherwise the JDK repeats the request if the connection breaks, and that is paid for.
+        connection.setFixedLengthStreamingMode(request.length);
       }
-      return connection.getResponseCode();
+      try (OutputStream body = connection.getOutputStream()) {
+        body.write(request);
+      }
+      int status = connection.getResponseCode();
+      boolean hasBody = status == 200 && maxBytes > 0;
+      return new Response(status, hasBody ? read(connection, timeout, maxBytes) : "");
     } finally {
       connection.disconnect();
     }
+  }
+
+  private static String read(HttpURLConnection connection, Duration timeout, int maxBytes)
+      throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    byte[] chunk = new byte[8192];
+    InputStream in = connection.getInputStream();
+    for (int count; body.size() < maxBytes && (count = in.read(chunk)) >= 0; ) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new SocketTimeoutException();
+      }
+      body.write(chunk, 0, count);
+    }
+    return body.toString(UTF_8);
   }
 
   /** Host and port only: the path of a webhook is often its secret. */
   @Override
   public String toString() {
     return hostAndPort;
+  }
+
+  /** Describes a failure without the exception's message, which may contain the URL. */
+  public static String describe(Exception e) {
+    if (!(e instanceof IOException)) {
+      return "the backend failed with " + e.getClass().getSimpleName();
+    }
+    if (e instanceof UnknownHostException) {
+      return "its host name is unknown";
+    }
+    if (e instanceof SSLException) {
+      return "TLS failed, perhaps as the JDK does not trust its certificate";
+    }
+    if (e instanceof ConnectException) {
+      return "no connection";
+    }
+    return e instanceof SocketTimeoutException ? "no response in time" : "no valid response";
   }
 }

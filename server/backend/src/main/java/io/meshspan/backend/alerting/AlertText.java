@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param page the URL of the page, without a trailing slash
  */
-record AlertText(FindingKinds kinds, String page) {
+record AlertText(FindingKinds kinds, String page, Explanations explanations) {
   String link(long incident) {
     return page + "/incident/" + incident;
   }
@@ -56,9 +56,21 @@ record AlertText(FindingKinds kinds, String page) {
     putIfKnown(json, "runbook_url", fields.runbook());
     putIfKnown(
         json,
+        "changes",
+        changesOf(fields).stream().map(InertText::plain).collect(Collectors.joining("\n")));
+    json.put("changes_url", page + "/changes?incident=" + finding.incident());
+    explanations
+        .suggestionFor(fields.incident())
+        .ifPresent(it -> json.put("suggestion", InertText.plain(it)));
+    putIfKnown(
+        json,
         "details",
         InertText.plain(details(finding, EnumSet.of(Note.Type.CHECK, Note.Type.CAUSE))));
     return json;
+  }
+
+  private List<String> changesOf(IncidentFields fields) {
+    return fields.isSymptomOnly() ? explanations.changesOf(fields.incident()) : List.of();
   }
 
   private static void putIfKnown(ObjectNode json, String name, String value) {
@@ -122,6 +134,8 @@ record AlertText(FindingKinds kinds, String page) {
       if (!fields.runbook().isEmpty()) {
         lines.add("Runbook: " + fields.runbook());
       }
+      explanations.suggestionFor(fields.incident()).ifPresent(it -> addIfKnown(lines, "", it));
+      changesOf(fields).forEach(each -> addIfKnown(lines, "Changed: ", each));
     }
     fields.incident().evidence().forEach(each -> addIfKnown(lines, "Evidence: ", each.forAlerts()));
     addIfKnown(

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Sends alerts about the findings of a diagnosis. Thread-safe. */
 public final class Alerting implements AutoCloseable {
@@ -41,6 +42,7 @@ public final class Alerting implements AutoCloseable {
   private final RepeatingTask timer;
 
   private SettingsSource settings = DiagnosisSettings.DEFAULTS;
+  private Explanations explanations = Explanations.NONE;
   private Optional<StateStore> stateStore = Optional.empty();
   private Optional<WebhookOutbox> webhook = Optional.empty();
   private List<WebhookOutbox.Post> savedPosts = List.of();
@@ -68,6 +70,12 @@ public final class Alerting implements AutoCloseable {
     return this;
   }
 
+  /** Adds changes and suggestions to the alerts. Call it before the start. */
+  public synchronized Alerting withExplanations(Explanations source) {
+    explanations = source;
+    return this;
+  }
+
   /** Returns the store for the state of alerts in a file. */
   public static StateStore stateFile(Path path) {
     return new StateFile(path, AlertState.VERSION, "alerts");
@@ -88,7 +96,7 @@ public final class Alerting implements AutoCloseable {
         stateStore
             .flatMap(each -> each.read(StoredJson.parser(AlertState.class)))
             .orElse(AlertState.empty());
-    AlertText text = new AlertText(kinds, config.pageUrl(page));
+    AlertText text = new AlertText(kinds, config.pageUrl(page), explanations);
     if (config.webhook().isPresent()) {
       savedPosts = stored.unsent();
       webhook = Optional.of(new WebhookOutbox(text, scheduler.clock(), savedPosts));
@@ -131,9 +139,24 @@ public final class Alerting implements AutoCloseable {
     Set<Long> silenced = silences.silencedBy(all).keySet();
     IncidentDescriber describer =
         new IncidentDescriber(kinds, settings.current().rules(), silenced);
+    List<List<Notification>> byRoute =
+        routes.stream().map(route -> route.tracker().update(all, silenced, describer)).toList();
+    Set<Long> unexplained =
+        byRoute.stream()
+            .flatMap(List::stream)
+            .filter(each -> each.event() == Event.BEGAN || each.event() == Event.CHANGED)
+            .filter(each -> each.fields().isSymptomOnly())
+            .map(each -> each.fields().incident().id())
+            .collect(Collectors.toSet());
+    if (!unexplained.isEmpty()) {
+      explanations.prepare(unexplained);
+    }
+    Set<Long> suggested = explanations.takeNewSuggestions();
     boolean isChanged = false;
-    for (Route route : routes) {
-      List<Notification> notifications = route.tracker().update(all, silenced, describer);
+    for (int i = 0; i < routes.size(); i++) {
+      Route route = routes.get(i);
+      List<Notification> notifications =
+          byRoute.get(i).stream().map(each -> each.updatedIf(suggested)).toList();
       route.senders().forEach(sender -> sender.outbox().add(notifications));
       isChanged |= notifications.stream().anyMatch(each -> each.event() != Event.CONTINUES);
     }

@@ -3,6 +3,7 @@ package io.meshspan.backend.alerting;
 import io.meshspan.diagnosis.finding.Severity;
 import io.meshspan.diagnosis.incident.IncidentFields;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state of an incident after an evaluation.
@@ -18,6 +19,13 @@ record Notification(
     Optional<AlertGroup> beforeEscalation) {
   Notification(Event event, AlertGroup group, IncidentFields fields) {
     this(event, group, fields, 0, Optional.empty());
+  }
+
+  /** Makes it an update if it only continues one of these incidents. */
+  Notification updatedIf(Set<Long> incidents) {
+    return event == Event.CONTINUES && incidents.contains(fields.incident().id())
+        ? new Notification(Event.CHANGED, group, fields, truncated, beforeEscalation)
+        : this;
   }
 
   /** An alert never de-escalates, although its incident may. */

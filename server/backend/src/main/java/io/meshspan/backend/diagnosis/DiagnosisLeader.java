@@ -7,6 +7,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.backend.alerting.Alerting;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.backend.task.RepeatingTask;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.incident.silence.Silences;
@@ -106,8 +107,8 @@ final class DiagnosisLeader {
             .withSettings(settings);
   }
 
-  void start(AlertingConfig alerts, URI page) {
-    alerting.start(alerts, page, storage.alertState());
+  void start(AlertingConfig alerts, URI page, Explanations explanations) {
+    alerting.withExplanations(explanations).start(alerts, page, storage.alertState());
     scheduler.start(loop);
   }
 

@@ -2,6 +2,7 @@ package io.meshspan.backend.diagnosis;
 
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.backend.task.RepeatingTask;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.Diagnosis;
@@ -11,6 +12,7 @@ import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
+import io.meshspan.diagnosis.state.StateStore;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.LogSpans;
@@ -83,9 +85,14 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   }
 
   @Override
-  public void start(AlertingConfig alerts, URI page) {
+  public void start(AlertingConfig alerts, URI page, Explanations explanations) {
     scheduler.start(loop);
-    leader.start(alerts, page);
+    leader.start(alerts, page, explanations);
+  }
+
+  @Override
+  public Optional<StateStore> suggestionStore() {
+    return files.suggestions();
   }
 
   @Override

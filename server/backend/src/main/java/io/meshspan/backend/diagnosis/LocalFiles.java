@@ -10,6 +10,7 @@ import io.meshspan.diagnosis.Diagnosis;
 import io.meshspan.diagnosis.FindingsFile;
 import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.state.StateFile;
 import io.meshspan.diagnosis.state.StateStore;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,5 +91,9 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   @Override
   public Optional<StateStore> alertState() {
     return directory.map(each -> Alerting.stateFile(each.resolve("alerts.json")));
+  }
+
+  Optional<StateStore> suggestions() {
+    return directory.map(each -> new StateFile(each.resolve("suggestions.json"), 1, "suggestions"));
   }
 }

@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.backend.diagnosis.Heartbeat.Role;
 import io.meshspan.backend.task.RepeatingTask;
 import io.meshspan.backend.task.Scheduler;
@@ -17,6 +18,7 @@ import io.meshspan.diagnosis.coverage.BlindSpot.Reason;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
+import io.meshspan.diagnosis.state.StateStore;
 import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.query.ServerAddresses;
@@ -138,9 +140,14 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   }
 
   @Override
-  public void start(AlertingConfig alerts, URI page) {
-    startLeader = each -> each.start(alerts, page);
+  public void start(AlertingConfig alerts, URI page, Explanations explanations) {
+    startLeader = each -> each.start(alerts, page, explanations);
     scheduler.start(loop);
+  }
+
+  @Override
+  public Optional<StateStore> suggestionStore() {
+    return Optional.of(new SharedState("suggestions", documents, scheduler));
   }
 
   private Duration round() {

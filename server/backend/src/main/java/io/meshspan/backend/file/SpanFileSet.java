@@ -63,7 +63,8 @@ public final class SpanFileSet {
     return of(lint::add, report);
   }
 
-  private static SpanFileSet of(Consumer<Span> spans, FileReport report) {
+  /** Passes each span on, once all its pieces are joined. */
+  public static SpanFileSet of(Consumer<Span> spans, FileReport report) {
     TraceBuffer buffer = new TraceBuffer(MAX_BUFFERED_BYTES, trace -> add(trace, spans), report);
     return new SpanFileSet(SpanFileReader.forExport(), buffer, buffer::add);
   }

@@ -2,6 +2,7 @@ package io.meshspan.backend.metrics;
 
 import com.linecorp.armeria.server.logging.AccessLogWriter;
 import io.meshspan.backend.alerting.DeliveryCounts;
+import io.meshspan.backend.changes.Suggestions;
 import io.meshspan.backend.receive.Protocol;
 import io.meshspan.backend.receive.ingest.ProtocolCounts;
 import io.meshspan.backend.task.TaskHealth;
@@ -25,11 +26,13 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Clock;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The metrics of a backend: its spans, queries, receivers, store and JVM. Thread-safe. */
 public final class BackendMetrics {
@@ -134,6 +137,26 @@ public final class BackendMetrics {
   /** Adds the metrics of consumer groups. Call it once. */
   public void addConsumerGroups(Supplier<Map<MeshId, List<GroupLag>>> groups) {
     registry.register(new ConsumerMetrics(groups));
+  }
+
+  /** Adds the metrics of the language model. Call it once. */
+  public void addSuggestions(Suggestions suggestions) {
+    metrics.counter(
+        "meshspan_model_requests",
+        "Requests to the language model: answered, unknown, dropped or failed.",
+        List.of("outcome"),
+        series ->
+            Stream.of(Suggestions.Outcome.values())
+                .forEach(
+                    it -> series.set(suggestions.count(it), it.name().toLowerCase(Locale.ROOT))));
+    metrics.counter(
+        "meshspan_model_tokens",
+        "Tokens of the language model, as its server has counted them: input or output.",
+        List.of("type"),
+        series -> {
+          series.set(suggestions.inputTokens(), "input");
+          series.set(suggestions.outputTokens(), "output");
+        });
   }
 
   /** Adds the metrics of background tasks. Call it once. */

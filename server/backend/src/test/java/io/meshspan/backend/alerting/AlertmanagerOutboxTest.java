@@ -29,7 +29,7 @@ final class AlertmanagerOutboxTest {
   private final InstantSource time = () -> now;
   private final AlertmanagerOutbox outbox =
       new AlertmanagerOutbox(
-          new AlertText(FindingKinds.ofBuild(), "https://page"),
+          new AlertText(FindingKinds.ofBuild(), "https://page", Explanations.NONE),
           time.withZone(ZoneOffset.UTC),
           Confidence.LIKELY);
 

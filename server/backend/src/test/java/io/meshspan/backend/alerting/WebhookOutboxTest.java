@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a webhook is told as findings change. */
 final class WebhookOutboxTest {
-  private static final AlertText TEXT = new AlertText(FindingKinds.ofBuild(), "https://page");
+  private static final AlertText TEXT =
+      new AlertText(FindingKinds.ofBuild(), "https://page", Explanations.NONE);
 
   private final WebhookOutbox outbox = new WebhookOutbox(TEXT, Clock.systemUTC(), List.of());
   private final Finding oslo = silent(1, "oslo");
@@ -375,7 +376,8 @@ final class WebhookOutboxTest {
             "severity",
             "incident_title",
             "root_cause",
-            "next_step");
+            "next_step",
+            "changes_url");
     JsonNode single = posts.get(1);
     assertThat(single.path("commonLabels")).isEqualTo(single.at("/alerts/0/labels"));
     assertThat(single.path("commonAnnotations")).isEqualTo(single.at("/alerts/0/annotations"));

@@ -81,6 +81,8 @@ final class StoreCalls {
             "services?",
             "families?",
             "meshes?",
+            "changes?",
+            "changes?mesh=kafka",
             "calls?",
             "calls?mesh=eu",
             "nodes?",
@@ -229,6 +231,7 @@ final class StoreCalls {
     String range = "'start':'%s','end':'%s'".formatted(spans.from(), spans.to());
     return Stream.of(
         ApiCall.tool("findings", "'replay':true," + range),
+        ApiCall.tool("changes", range),
         ApiCall.tool("nodes", range),
         ApiCall.tool("replication", range),
         ApiCall.tool("consumers", range),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.summary.Verdict;
@@ -178,7 +179,7 @@ final class LeaderFailoverTest {
                 new NodeDirectory(), new ServerAddresses(100), batch -> {}),
             DiagnosisSettings.DEFAULTS,
             time);
-    diagnosis.start(AlertingConfig.none(), URI.create("http://page"));
+    diagnosis.start(AlertingConfig.none(), URI.create("http://page"), Explanations.NONE);
     running.push(diagnosis);
     return diagnosis;
   }

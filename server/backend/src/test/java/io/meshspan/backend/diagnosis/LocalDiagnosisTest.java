@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.backend.task.TaskHealth;
 import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.Replay;
@@ -40,7 +41,7 @@ final class LocalDiagnosisTest {
   private LocalDiagnosis start(Optional<Path> directory) {
     LocalDiagnosis diagnosis =
         new LocalDiagnosis(time, directory, DiagnosisSettings.DEFAULTS, batch -> {});
-    diagnosis.start(AlertingConfig.none(), URI.create("http://page"));
+    diagnosis.start(AlertingConfig.none(), URI.create("http://page"), Explanations.NONE);
     return diagnosis;
   }
 

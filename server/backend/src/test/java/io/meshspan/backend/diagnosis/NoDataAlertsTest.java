@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.meshspan.backend.alerting.AlertTarget;
 import io.meshspan.backend.alerting.AlertingConfig;
+import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
@@ -81,7 +82,8 @@ final class NoDataAlertsTest {
     backend.start(
         new AlertingConfig(
             Optional.of(target), Confidence.LIKELY, List.of(), Set.of(), Optional.empty()),
-        URI.create("http://page"));
+        URI.create("http://page"),
+        Explanations.NONE);
   }
 
   private void run(int seconds) {

@@ -47,6 +47,12 @@ final class IncidentHistory {
   private double lastSeen;
   private boolean isDropped;
 
+  final long id;
+
+  private IncidentHistory(long id) {
+    this.id = id;
+  }
+
   /** Plays spans, and returns every incident that existed after any evaluation. */
   static List<IncidentHistory> of(List<Span> spans) {
     Recorder recorder = new Recorder();
@@ -67,7 +73,7 @@ final class IncidentHistory {
       previous = findings;
       List<Finding> valid = findings.stream().filter(each -> !each.isWithdrawn()).toList();
       for (Incident each : Incident.of(valid)) {
-        byId.computeIfAbsent(each.id(), id -> new IncidentHistory()).add(each, second, confident);
+        byId.computeIfAbsent(each.id(), IncidentHistory::new).add(each, second, confident);
       }
       for (IncidentHistory each : byId.values()) {
         each.isDropped = each.lastSeen < second;

@@ -13,7 +13,7 @@ import {offerSignIn, warn} from './parts/store-warnings.js';
 /**
  * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'consumers' | 'topics' | 'meshes'
  *   | 'calls' | 'service-map' | 'service' | 'findings' | 'completion' | 'node' | 'flame-graph' | 'verdict' | 'names'
- *   | 'topic' | 'senders'} Route
+ *   | 'topic' | 'senders' | 'changes'} Route
  */
 
 /** Why a request failed, in words for the reader of the page. */

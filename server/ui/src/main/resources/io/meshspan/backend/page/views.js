@@ -18,6 +18,7 @@ import {pathTo} from './model/route.js';
 export const VIEWS = Object.freeze([
   {path: '/', title: 'Overview', key: 'o', load: () => import('./overview/overview-view.js')},
   {path: '/incidents', title: 'Incidents', key: 'd', load: () => import('./incidents/incidents-view.js')},
+  {path: '/changes', title: 'Changes', load: () => import('./changes/changes-view.js')},
   {path: '/brokers', title: 'Brokers', needs: 'broker', load: () => import('./brokers/brokers-view.js')},
   {path: '/topics', title: 'Topics', needs: 'topic', load: () => import('./topics/topics-view.js')},
   {path: '/consumers', title: 'Consumers', needs: 'group', load: () => import('./consumers/consumers-view.js')},

@@ -1,12 +1,14 @@
 package io.meshspan.backend.api.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.changes.Suggestions;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.task.Scheduler;
 import io.meshspan.diagnosis.FindingSource;
@@ -17,10 +19,14 @@ import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.incident.IncidentFields;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
+import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.diagnosis.summary.SummaryJson;
 import io.meshspan.diagnosis.summary.Verdict;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,12 +39,18 @@ public final class FindingsApi implements AutoCloseable {
   private final FindingSource diagnosis;
   private final Silences silences;
   private final SettingsSource settings;
+  private final Suggestions suggestions;
   private final ControlApi controls;
   private final Scheduler scheduler;
   private final FindingStream stream;
 
   public FindingsApi(
-      FindingSource diagnosis, Silences silences, SettingsSource settings, Scheduler scheduler) {
+      FindingSource diagnosis,
+      Silences silences,
+      SettingsSource settings,
+      Suggestions suggestions,
+      Scheduler scheduler) {
+    this.suggestions = suggestions;
     this.diagnosis = diagnosis;
     this.silences = silences;
     this.settings = settings;
@@ -80,13 +92,27 @@ public final class FindingsApi implements AutoCloseable {
                     each.report().since() <= end && each.until().orElse(Long.MAX_VALUE) >= start)
             .map(Finding::incident)
             .collect(Collectors.toSet());
-    return body(
+    ObjectNode json =
         new SummaryJson(all, diagnosis.coverage(), diagnosis.vitals())
             .write(
                 all.stream().filter(each -> incidents.contains(each.incident())).toList(),
                 silences.silencedBy(all),
                 settings.current().rules(),
-                request.parameters().text("mesh")));
+                request.parameters().text("mesh"));
+    Map<Long, JsonNode> byRoot = new HashMap<>();
+    for (Incident each : Incident.of(all)) {
+      suggestions.about(each).ifPresent(it -> byRoot.put(each.root().id(), StoredJson.write(it)));
+    }
+    addSuggestions(json.get("incidents"), "root", byRoot);
+    addSuggestions(json.get("findings"), "id", byRoot);
+    return body(json);
+  }
+
+  private static void addSuggestions(JsonNode list, String key, Map<Long, JsonNode> byRoot) {
+    for (JsonNode each : list) {
+      Optional.ofNullable(byRoot.get(each.path(key).asLong()))
+          .ifPresent(it -> ((ObjectNode) each).set("suggestion", it));
+    }
   }
 
   /** Reads the diagnosis's last snapshot, and never the store. */

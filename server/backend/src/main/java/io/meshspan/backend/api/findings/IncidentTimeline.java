@@ -2,6 +2,7 @@ package io.meshspan.backend.api.findings;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.backend.changes.IncidentLookup;
 import io.meshspan.backend.text.InertText;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
@@ -84,16 +85,8 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
    * @throws NotFoundException if neither has this id
    */
   public static IncidentTimeline of(long id, List<Finding> all, QueryService queries, Instant now) {
-    long incident =
-        all.stream()
-            .filter(each -> each.incident() == id || each.id() == id)
-            .min(Comparator.comparing(each -> each.incident() != id))
-            .map(Finding::incident)
-            .orElseThrow(
-                () ->
-                    new NotFoundException(
-                        "There is no incident " + id + ". Take its number from the findings."));
-    List<Finding> findings = all.stream().filter(each -> each.incident() == incident).toList();
+    Incident found = IncidentLookup.find(id, all);
+    List<Finding> findings = found.findings();
     Map<Object, Entry> distinct = new LinkedHashMap<>();
     findings.stream()
         .filter(each -> findings.stream().noneMatch(it -> it.id() == each.cause().orElse(0)))
@@ -104,9 +97,9 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
         findings.stream().mapToLong(each -> each.until().orElse(nowNanos)).reduce(since, Math::max);
     addProcesses(queries, new TimeRange(since, until).widenedBy(MARGIN), distinct);
     List<Entry> entries = shortened(distinct.values());
-    FindingReport cause = new Incident(incident, findings).root().report();
+    FindingReport cause = found.root().report();
     String title = cause.title() + " (" + String.join(", ", cause.subjectTexts()) + ")";
-    return new IncidentTimeline(incident, title, entries, distinct.size() - entries.size());
+    return new IncidentTimeline(found.id(), title, entries, distinct.size() - entries.size());
   }
 
   private static void addWithConsequences(

@@ -1,5 +1,6 @@
 package io.meshspan.backend.api.mcp;
 
+import io.meshspan.backend.changes.Suggestion;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.coverage.EntrySummary;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -39,7 +41,8 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
       Set<Long> silenced,
       RuleSettings rules,
       Coverage coverage,
-      LongFunction<String> links) {
+      LongFunction<String> links,
+      Function<Incident, Optional<Suggestion>> suggestions) {
     List<Incident> incidents =
         Incident.of(findings).stream()
             .filter(incident -> incident.findings().stream().anyMatch(this::isSelected))
@@ -60,6 +63,10 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
     for (Incident incident : incidents) {
       IncidentFields fields = describer.describe(incident);
       write(fields);
+      suggestions
+          .apply(incident)
+          .ifPresent(
+              it -> writeIfKnown("suggestion of the language model " + it.model(), it.sentence()));
       writeIfKnown("link", links.apply(incident.id()));
       incident.findings().stream()
           .sorted(Comparator.comparing(each -> each.cause().isPresent()))

@@ -17,9 +17,11 @@ import io.meshspan.backend.access.Authorizer;
 import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
+import io.meshspan.backend.changes.Suggestion;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.diagnosis.FindingSource;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.query.QueryService;
@@ -28,6 +30,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,6 +60,7 @@ public final class McpApi {
   public McpApi(
       QueryService queries,
       FindingSource diagnosis,
+      Function<Incident, Optional<Suggestion>> suggestions,
       SettingsSource settings,
       Silences silences,
       Clock clock,
@@ -65,7 +69,8 @@ public final class McpApi {
       Supplier<String> pageUrl) {
     List<Tool> tools =
         Stream.of(
-                new MeshTools(diagnosis, settings, silences, pageUrl).tools(),
+                new MeshTools(diagnosis, suggestions, settings, silences, pageUrl).tools(),
+                new ChangesTool(diagnosis, settings).tools(),
                 new ServiceTools(diagnosis).tools(),
                 FlameGraphTool.tools(),
                 ReplicationTool.tools(),

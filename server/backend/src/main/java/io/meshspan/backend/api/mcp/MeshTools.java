@@ -1,9 +1,11 @@
 package io.meshspan.backend.api.mcp;
 
 import io.meshspan.backend.api.findings.IncidentTimeline;
+import io.meshspan.backend.changes.Suggestion;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.query.NotFoundException;
@@ -18,7 +20,9 @@ import io.meshspan.store.node.MeshId;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The tools {@code findings} and {@code nodes}. */
@@ -29,13 +33,19 @@ final class MeshTools {
   private static final int MAX_REPLAYED = 200_000;
 
   private final FindingSource live;
+  private final Function<Incident, Optional<Suggestion>> suggestions;
   private final SettingsSource settings;
   private final Silences silences;
   private final Supplier<String> pageUrl;
 
   MeshTools(
-      FindingSource live, SettingsSource settings, Silences silences, Supplier<String> pageUrl) {
+      FindingSource live,
+      Function<Incident, Optional<Suggestion>> suggestions,
+      SettingsSource settings,
+      Silences silences,
+      Supplier<String> pageUrl) {
     this.live = live;
+    this.suggestions = suggestions;
     this.settings = settings;
     this.silences = silences;
     this.pageUrl = pageUrl;
@@ -45,7 +55,7 @@ final class MeshTools {
     return List.of(
         new Tool(
             "findings",
-            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, impact, earlier changes, and spans as evidence. Also says what was not watched.",
+            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, impact, earlier changes, and spans as evidence. Also says what was not watched. Then call changes, which explains an incident, and finds what no rule has.",
             Tool.withRange(
                 MeshArgument.PARAMETER,
                 Tool.Parameter.optional(
@@ -60,14 +70,14 @@ final class MeshTools {
             this::nodes),
         new Tool(
             "node",
-            "One node: its roles, findings, starts and exits with their reasons, stuck threads with stacks, shortages, unusual counters, changed and differing settings, logged messages, resource usage, and all settings.",
+            "After changes, one node in depth: its roles, findings, starts and exits with their reasons, stuck threads with stacks, shortages, unusual counters, changed and differing settings, logged messages, resource usage, and all settings.",
             Tool.withRange(
                 Tool.Parameter.required("name", "As findings or nodes give it, such as node-2."),
                 MeshArgument.PARAMETER),
             this::node),
         new Tool(
             "timeline",
-            "What came first in an incident, and what followed: findings, changes, evidence, starts and exits on all of its nodes.",
+            "What came first in an incident, and what followed: findings, changes, evidence, starts and exits on all of its nodes. To find its cause, call changes first.",
             List.of(new Tool.Parameter("incident", "integer", true, "Its number, from findings.")),
             this::timeline));
   }
@@ -84,8 +94,15 @@ final class MeshTools {
     if (call.arguments().path("replay").asBoolean()) {
       Replay replay = replay(queries, call.range().widenedBy(BASELINE), answer);
       List<Finding> findings = replay.run();
-      text.write(findings, Set.of(), settings.current().rules(), replay.coverage(), id -> "");
-      answer.note("timeline does not know the incident numbers of a replay.");
+      text.write(
+          findings,
+          Set.of(),
+          settings.current().rules(),
+          replay.coverage(),
+          id -> "",
+          any -> Optional.empty());
+      answer.note(
+          "timeline and changes do not know the incident numbers of a replay. Give changes its time.");
     } else {
       List<Finding> findings = live.findings();
       text.write(
@@ -93,7 +110,10 @@ final class MeshTools {
           silences.silencedBy(findings).keySet(),
           settings.current().rules(),
           live.coverage(),
-          id -> pageUrl.get() + "/incident/" + id);
+          id -> pageUrl.get() + "/incident/" + id,
+          suggestions);
+      answer.note(
+          "Next, call changes: with an incident's number, or with the time of a problem that has no incident.");
     }
   }
 

@@ -28,7 +28,7 @@ final class ServiceTools {
             this::map),
         new Tool(
             "service",
-            "One service or dependency, now against before: where a request's time goes, its operations, callers, callees and versions, with traces to open.",
+            "One service or dependency, now against before: where a request's time goes, its operations, callers, callees and versions, with traces to open. To find a cause, call changes first.",
             Tool.withRange(
                 Tool.Parameter.required("name", "As in service_map, such as PostgreSQL orders."),
                 Tool.Parameter.optional(

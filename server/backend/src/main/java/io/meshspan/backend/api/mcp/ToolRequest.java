@@ -9,11 +9,13 @@ import io.meshspan.query.TraceReader;
 import io.meshspan.query.analysis.LinkedReplications;
 import io.meshspan.query.analysis.UnfinishedSpans;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A tool call: its validated arguments, and the query service for its client. */
 record ToolRequest(JsonNode arguments, QueryService queries, Instant now) {
@@ -52,6 +54,11 @@ record ToolRequest(JsonNode arguments, QueryService queries, Instant now) {
    * Reads the trace that an argument names, with a distinct id for each span, and its replications.
    */
   void trace(String name, TraceReader reader) throws IOException {
+    trace(name, UnfinishedSpans::resolve, reader);
+  }
+
+  /** As {@link #trace(String, TraceReader)}, with another treatment of unfinished spans. */
+  void trace(String name, UnaryOperator<Trace> resolver, TraceReader reader) throws IOException {
     String text = required(name);
     TraceId id =
         TraceId.ofHex(text)
@@ -64,7 +71,7 @@ record ToolRequest(JsonNode arguments, QueryService queries, Instant now) {
         trace ->
             reader.read(
                 LinkedReplications.addTo(
-                    UnfinishedSpans.resolve(SharedSpanIds.separate(trace)), queries)))) {
+                    resolver.apply(SharedSpanIds.separate(trace)), queries)))) {
       throw new NotFoundException(
           "There is no trace "
               + id

@@ -11,6 +11,7 @@ import io.meshspan.query.analysis.SendReplications;
 import io.meshspan.query.analysis.TraceComparison;
 import io.meshspan.query.analysis.TraceLinks;
 import io.meshspan.query.analysis.TracePauses;
+import io.meshspan.query.analysis.UnfinishedSpans;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.runtime.TraceStall;
 import io.meshspan.query.traceql.evaluate.TraceTree;
@@ -64,7 +65,11 @@ final class TraceTools {
                     "key",
                     "string",
                     "Shows only this value, uncut: such as exception.stacktrace, resource.process.command_line or statusMessage.")),
-            (call, answer) -> call.trace(TRACE.name(), trace -> details(trace, call, answer))),
+            (call, answer) ->
+                call.trace(
+                    TRACE.name(),
+                    trace -> containing(call.required("span_id"), trace),
+                    trace -> details(trace, call, answer))),
         new Tool(
             "compare_traces",
             "How two traces differ in structure and timing, operation by operation. Compare a slow or failed trace with a usual one.",
@@ -188,6 +193,15 @@ final class TraceTools {
       answer.noteQuotedText();
     }
     RelatedTracesText.writeSends(sends, answer);
+  }
+
+  /** Search also finds the reports on unfinished spans, which other views replace. */
+  private static Trace containing(String spanId, Trace stored) {
+    Trace resolved = UnfinishedSpans.resolve(stored);
+    Optional<SpanId> id = SpanId.ofHex(spanId);
+    return resolved.spans().stream().map(Span::spanId).anyMatch(it -> id.equals(Optional.of(it)))
+        ? resolved
+        : stored;
   }
 
   private static void details(Trace trace, ToolRequest call, ToolResult answer) throws IOException {

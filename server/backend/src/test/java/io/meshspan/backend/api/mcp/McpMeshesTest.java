@@ -169,6 +169,7 @@ final class McpMeshesTest {
       Tool nodes =
           new MeshTools(
                   diagnosis,
+                  any -> Optional.empty(),
                   settings,
                   Silences.open(Clock.systemUTC(), Optional.empty()),
                   () -> "https://page")

@@ -41,10 +41,19 @@ const unbroken = command => command.split(/( +)/).map(part => (part.trim() ? htm
  * @param {unknown} producerImpact @param {string} fullView the path of the view that shows it
  */
 export function answerPanel({cause, consequences}, producerImpact, fullView) {
-  const {rootCause, impact, nextStep, command, runbook, incidentEvidence} = cause;
+  const {rootCause, impact, nextStep, command, runbook, incidentEvidence, suggestion} = cause;
   return html`<section class="panel answer" aria-label="Summary">
     <dl class="fields">
       ${row('Root cause', [sentence(rootCause)], 'cause')}
+      ${row('Suggestion', [
+        suggestion &&
+          html`<details class="suggestion">
+            <summary>
+              ${suggestion.sentence} <span class="muted">By the language model ${suggestion.model}</span>
+            </summary>
+            ${suggestion.lines.map(line => html`<p class="muted small">${line}</p>`)}
+          </details>`,
+      ])}
       ${row('Impact', [impact && sentence(impact), producerImpact])}
       ${row('Next step', [
         nextStep && sentence(nextStep),

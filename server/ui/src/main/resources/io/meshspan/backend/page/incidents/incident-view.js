@@ -1,5 +1,7 @@
 // @ts-check
 import {LitElement, html} from 'lit';
+import {ask} from '../api.js';
+import '../changes/change-report.js';
 import {panels} from '../charts/styles.js';
 import {base, marks} from '../parts/base.js';
 import {factsOf, incidentBadge, incidentRows} from '../parts/incident-rows.js';
@@ -23,6 +25,9 @@ import {incidentStyles} from './styles.js';
  * @typedef {import('../model/incidents.js').Incident} Incident
  * @typedef {import('./requests.js').Loaded} Loaded
  */
+
+/** Late reports still join the changes after the incident's end. */
+const AFTER_MILLIS = 30_000;
 
 /** @param {URL} url */
 export const view = url => html`<incident-view .number=${lastSegment(url)}></incident-view>`;
@@ -57,6 +62,12 @@ class IncidentView extends LitElement {
       async signal => this.pictured && loadCharts(this.pictured, signal),
       () => Boolean(this.pictured && hasChartGrown(this.pictured)),
     );
+    /** @type {Loader<import('../changes/change-report.js').Report>} */
+    this.changes = new Loader(
+      this,
+      signal => ask(`/api/meshspan/changes?incident=${this.incident?.cause.incident}`, signal),
+      () => Boolean(this.incident) && Date.now() - Number(this.changes.value?.endUnixNano) / 1e6 < AFTER_MILLIS,
+    );
     this.actions = new Actions(this, () => this.incidents.run());
   }
 
@@ -79,11 +90,15 @@ class IncidentView extends LitElement {
     if (changed.has('number')) {
       this.actions.outcome = null;
       this.charts.clear();
+      this.changes.clear();
       this.incidents.run();
     }
     const cause = this.incident?.cause;
     const charted = cause ? [this.number, cause.id, cause.kind, cause.until].join() : '';
-    if (charted && charted !== this.charted) this.charts.run();
+    if (charted && charted !== this.charted) {
+      this.charts.run();
+      this.changes.run();
+    }
     this.charted = charted;
   }
 
@@ -156,7 +171,7 @@ class IncidentView extends LitElement {
     return html`${incident.isOpen && isOutOfDate(coverage) ? notWatched(coverage) : ''}
       <div class="columns">
         <div>
-          ${answerPanel(incident, this.charts.value?.impact?.text, fullView)}
+          ${answerPanel(incident, this.charts.value?.impact?.text, fullView)} ${this.changesPanel()}
           ${silenceList(own, kinds, ({id}) => this.actions.removeSilence(id))}
           ${findingsPanel('Consequences', incident.consequences)} ${findingsPanel('Earlier', incident.earlier)}
           ${detailsPanel(incident.cause, registry)}
@@ -170,6 +185,19 @@ class IncidentView extends LitElement {
             : ''}
         </div>
       </div>`;
+  }
+
+  changesPanel() {
+    const {value, error} = this.changes;
+    return value
+      ? html`<change-report
+          class="panel answer"
+          .report=${value}
+          @inspect=${() => this.changes.pause()}
+        ></change-report>`
+      : html`<p class="panel answer muted" role="status">
+          ${error ? `No changes. ${error.title}: ${error.message}` : 'Loading the changes'}
+        </p>`;
   }
 
   chartPanels() {

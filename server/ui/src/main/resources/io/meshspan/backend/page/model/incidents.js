@@ -42,6 +42,7 @@ import {pathTo} from './route.js';
  * @property {string} command
  * @property {string} runbook an http or https URL
  * @property {Note[]} incidentEvidence
+ * @property {{model: string, sentence: string, lines: string[]}} [suggestion] of a language model
  */
 
 /**

@@ -174,7 +174,10 @@ function settings({changes, differences, values}) {
     ),
     ...Object.entries(values).map(([scope, byName]) => {
       const lines = Object.entries(byName).map(each => each.join(' = '));
-      const title = counted(lines.length, `${scope.replace('jvm', 'JVM')} setting`);
+      const title = counted(
+        lines.length,
+        scope === 'libraries' ? 'library version' : `${scope.replace('jvm', 'JVM')} setting`,
+      );
       return folded(title, html`<pre class="mono">${lines.join('\n')}</pre>`);
     }),
   ];

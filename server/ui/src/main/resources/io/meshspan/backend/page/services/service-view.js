@@ -222,6 +222,9 @@ class ServiceView extends LitElement {
         : ''}
       ${type === 'service' ? groupLinks(groupsOfService(service, clusters), this.state) : ''}
       ${cluster ? html`<a href=${pathTo('/', {...linked, mesh: cluster})}>Its cluster <bdi>${cluster}</bdi></a>` : ''}
+      ${type === 'service'
+        ? html`<a href=${pathTo('/changes', {...linked, service: localName(name, mesh)})}>What changed</a>`
+        : ''}
       <a href=${pathTo('/services', {...linked, focus: name})}>Map</a>
       ${type === 'service' ? html`<a href=${tracesOf(name)}>Traces</a>` : ''}
     </p>`;

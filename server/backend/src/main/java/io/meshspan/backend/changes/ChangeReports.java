@@ -1,0 +1,141 @@
+package io.meshspan.backend.changes;
+
+import io.meshspan.diagnosis.FindingSource;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.incident.Incident;
+import io.meshspan.diagnosis.incident.IncidentDescriber;
+import io.meshspan.diagnosis.settings.SettingsSource;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.support.Times;
+import io.meshspan.query.NotFoundException;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.changes.ChangeQuery;
+import io.meshspan.query.changes.ChangeReport;
+import io.meshspan.query.protocols.Meshes;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.node.MeshId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Builds change reports for incidents and time ranges. The findings only choose the time and the
+ * mesh, and keep earlier incidents out of the baseline.
+ *
+ * @param findings oldest first
+ * @param now in epoch nanoseconds; for recorded spans, the time of the last one
+ */
+public record ChangeReports(
+    QueryService queries, List<Finding> findings, IncidentDescriber describer, long now) {
+  /** A cause often comes this long before the harm that the rules see. */
+  private static final long LEAD = 45 * Times.SECOND;
+
+  /** Effects and late reports follow an incident for this long. */
+  private static final long TAIL = 10 * Times.SECOND;
+
+  /** The cause of a long incident is at its beginning. */
+  private static final long MAX_LENGTH = 10 * Times.MINUTE;
+
+  /** Takes the current findings and settings of a backend. */
+  public static ChangeReports of(
+      QueryService queries, FindingSource diagnosis, SettingsSource settings, long now) {
+    IncidentDescriber describer =
+        new IncidentDescriber(settings.kinds(), settings.current().rules(), Set.of());
+    return new ChangeReports(queries, diagnosis.findings(), describer, now);
+  }
+
+  /**
+   * Reports on an incident, or on the incident that a finding has joined.
+   *
+   * @throws NotFoundException if neither has this id
+   */
+  public Changes ofIncident(long id, Optional<String> service) {
+    Incident incident = IncidentLookup.find(id, findings);
+    Set<MeshId> meshes =
+        incident.findings().stream().map(it -> it.report().mesh()).collect(Collectors.toSet());
+    Optional<MeshId> mesh = meshes.stream().findFirst().filter(any -> meshes.size() == 1);
+    // If the fault has recurred much later, the root is its latest occurrence.
+    long rootSince = incident.root().report().since();
+    long since = rootSince - incident.since() > MAX_LENGTH ? rootSince : incident.since();
+    List<TimeRange> earlier = incidentsBefore(since - TAIL, mesh, incident.id());
+    // The lead leaves most of a young store to the baseline, and omits an incident that has ended.
+    long lead = Math.min(LEAD, (since - queries.earliestStart().orElse(since)) / 4);
+    long start =
+        earlier.stream()
+            .mapToLong(TimeRange::endEpochNanos)
+            .filter(end -> end < since + 2 * TAIL)
+            .map(end -> Math.min(end, since - TAIL / 2))
+            .reduce(since - Math.max(0, lead), Math::max);
+    long foundAt = Math.max(since, incident.root().foundAt());
+    long end = Math.min(incident.until().orElse(now) + TAIL, foundAt + MAX_LENGTH);
+    ChangeReport report = report(start, end, mesh, service, earlier);
+    return new Changes(report, Optional.of(describer.describe(incident)));
+  }
+
+  /**
+   * Reports on a time range, up to now. If the store has nothing earlier, the first quarter of its
+   * spans becomes the baseline.
+   *
+   * @throws NotFoundException if the mesh or the service has no spans at any time
+   */
+  public Changes ofRange(TimeRange range, Optional<MeshId> mesh, Optional<String> service) {
+    long earliest = queries.earliestStart().orElse(0);
+    long stored = Math.max(0, Math.min(now, range.endEpochNanos()) - earliest);
+    long start =
+        range.startEpochNanos() - earliest > TAIL
+            ? range.startEpochNanos()
+            : Math.max(range.startEpochNanos(), earliest + stored / 4);
+    List<TimeRange> earlier = incidentsBefore(start, mesh, 0);
+    ChangeReport report = report(start, range.endEpochNanos(), mesh, service, earlier);
+    mesh.filter(any -> report.nodes().isEmpty()).ifPresent(this::requireStored);
+    return new Changes(report, Optional.empty());
+  }
+
+  private ChangeReport report(
+      long start,
+      long end,
+      Optional<MeshId> mesh,
+      Optional<String> service,
+      List<TimeRange> earlier) {
+    service.ifPresent(name -> require("service", name, queries.services()));
+    long last = Math.max(0, Math.min(end, now));
+    TimeRange range = new TimeRange(Math.max(0, Math.min(start, last)), last);
+    return ChangeReport.of(
+        mesh.map(queries::inMesh).orElse(queries), new ChangeQuery(range, service, earlier));
+  }
+
+  private void requireStored(MeshId mesh) {
+    Meshes stored = Meshes.of(queries, TimeRange.ALWAYS);
+    if (!stored.isPartial()) {
+      require("cluster", mesh.name(), stored.sorted().stream().map(MeshId::name).toList());
+    }
+  }
+
+  /** An empty report about a misspelled name would look healthy. */
+  private static void require(String what, String name, List<String> known) {
+    if (!known.contains(name)) {
+      throw new NotFoundException(
+          "There is no %s \"%s\"%s"
+              .formatted(
+                  what,
+                  name,
+                  known.isEmpty()
+                      ? ": no spans are stored."
+                      : ". Choose from: " + Texts.shortened(String.join(", ", known), 500)));
+    }
+  }
+
+  /** The times of the other incidents that have alerted, and began before a time. */
+  private List<TimeRange> incidentsBefore(long time, Optional<MeshId> mesh, long except) {
+    return Incident.of(findings).stream()
+        .filter(each -> each.id() != except && each.since() < time)
+        .filter(each -> each.findings().stream().anyMatch(it -> isAlertIn(mesh, it)))
+        .map(it -> new TimeRange(it.since(), Math.max(it.since(), it.until().orElse(now)) + TAIL))
+        .toList();
+  }
+
+  private static boolean isAlertIn(Optional<MeshId> mesh, Finding finding) {
+    return !finding.report().isHint() && mesh.map(finding.report().mesh()::equals).orElse(true);
+  }
+}

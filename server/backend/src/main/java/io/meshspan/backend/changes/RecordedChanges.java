@@ -1,0 +1,91 @@
+package io.meshspan.backend.changes;
+
+import io.meshspan.diagnosis.Replay;
+import io.meshspan.diagnosis.incident.IncidentDescriber;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.summary.SummaryJson;
+import io.meshspan.query.NotFoundException;
+import io.meshspan.query.QueryService;
+import io.meshspan.query.names.ConventionRegistry;
+import io.meshspan.store.LogMergingStore;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Builds a change report from the spans of files, which it holds in memory. It also diagnoses them,
+ * for their incidents. Add all spans, and then ask for one report. Not thread-safe.
+ */
+public final class RecordedChanges implements AutoCloseable {
+  private final SpanStore store =
+      new MemoryStore(new StoreLimits(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE));
+  private final QueryService queries;
+  private final DiagnosisSettings settings;
+  private final Replay replay;
+  private long first = Long.MAX_VALUE;
+  private long last;
+
+  public RecordedChanges(ConventionRegistry registry, DiagnosisSettings settings) {
+    this.settings = settings;
+    queries =
+        QueryService.of(new LogMergingStore(store), registry).withScanTime(Duration.ofHours(1));
+    replay = new Replay(settings);
+  }
+
+  public void add(Span span) {
+    var unused = store.append(List.of(span));
+    queries.nodes().observe(List.of(span));
+    replay.add(span);
+    first = Math.min(first, span.startEpochNanos());
+    last = Math.max(last, span.startEpochNanos());
+  }
+
+  /** See {@link ChangeReports#ofIncident}. */
+  public Changes ofIncident(long id, Optional<String> service) {
+    return reports().ofIncident(id, service);
+  }
+
+  /**
+   * Reports on the time between two bounds, by default those of the spans.
+   *
+   * @throws NotFoundException if that time, the cluster or the service has no spans
+   */
+  public Changes ofRange(
+      Optional<Long> since,
+      Optional<Long> until,
+      Optional<String> cluster,
+      Optional<String> service) {
+    ChangeReports reports = reports();
+    if (since.orElse(first) > last || until.orElse(last) < first) {
+      throw new NotFoundException(
+          "The spans are from %s to %s. Choose a time between those."
+              .formatted(Instant.EPOCH.plusNanos(first), Instant.EPOCH.plusNanos(last)));
+    }
+    SummaryJson summary = new SummaryJson(reports.findings(), replay.coverage(), replay.vitals());
+    Optional<MeshId> mesh = cluster.map(summary::meshOf).map(MeshId::new);
+    return reports.ofRange(new TimeRange(since.orElse(first), until.orElse(last)), mesh, service);
+  }
+
+  private ChangeReports reports() {
+    if (replay.size() == 0) {
+      throw new NotFoundException(
+          "There are no spans. Export them as JSON of OTLP, Jaeger or Zipkin.");
+    }
+    IncidentDescriber describer =
+        new IncidentDescriber(settings.kinds(), settings.rules(), Set.of());
+    return new ChangeReports(queries, replay.run(), describer, last);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** Tests the answers of language models, and change reports in a backend. */
+package io.meshspan.backend.changes;
