@@ -43,6 +43,10 @@ alerts:
   alertmanagers: [] # URLs
   webhookSecret: "" # the name of a Secret with the key "url"
 
+model: {} # a language model that suggests root causes; see docs/diagnosis/changes.md
+#  endpoint, name, requestsPerHour
+#  keySecret   the name of a Secret with the API key as "token"
+
 persistence:
   enabled: true # false keeps spans in memory
   size: 25Gi # also of an existing claim; spans may take 80 %, unless extraArgs has --keep-bytes

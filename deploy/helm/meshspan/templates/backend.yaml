@@ -71,6 +71,17 @@
   {{- $variable := dict "name" "WEBHOOK_URL" "valueFrom" (dict "secretKeyRef" (dict "name" . "key" "url")) }}
   {{- $_ := set $pod "extraEnv" (append ($pod.extraEnv | default list) $variable) }}
 {{- end }}
+{{- with .Values.model }}
+  {{- range $flag, $value := dict "model-endpoint" .endpoint "model" .name "model-requests-per-hour" .requestsPerHour }}
+    {{- if $value }}
+      {{- $args = append $args (printf "--%s=%v" $flag $value) }}
+    {{- end }}
+  {{- end }}
+  {{- with .keySecret }}
+    {{- $args = append $args "--model-key-file=/etc/meshspan/model/token" }}
+    {{- $_ := set $volumes "/etc/meshspan/model" (include "meshspan.tokenVolume" . | fromYaml) }}
+  {{- end }}
+{{- end }}
 {{- with .Values.families }}
   {{- $args = append $args "--families=/etc/meshspan/families" }}
   {{- $_ := set $volumes "/etc/meshspan/families" (dict "configMap" (dict "name" (print $name "-families"))) }}

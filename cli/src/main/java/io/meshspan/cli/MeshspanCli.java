@@ -11,6 +11,7 @@ import io.meshspan.cli.common.ProgramName;
 import io.meshspan.cli.config.ConfigCommand;
 import io.meshspan.cli.family.GenerateCommand;
 import io.meshspan.cli.family.LintCommand;
+import io.meshspan.cli.findings.ChangesCommand;
 import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.findings.ForgetCommand;
 import io.meshspan.cli.findings.SilenceCommand;
@@ -47,6 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DetachCommand.class,
       StatusCommand.class,
       FindingsCommand.class,
+      ChangesCommand.class,
       SilenceCommand.class,
       ForgetCommand.class,
       McpCommand.class,

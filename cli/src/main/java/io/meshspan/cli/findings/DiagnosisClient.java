@@ -9,12 +9,15 @@ import io.meshspan.cli.common.BackendPort;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.remote.RemoteBackend;
+import io.meshspan.model.runtime.CodeNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Calls the routes of a backend's diagnosis. Failures are {@link UserErrorException}s. */
 public final class DiagnosisClient {
@@ -47,6 +50,27 @@ public final class DiagnosisClient {
         backend.get(API + "verdict" + query(mesh)),
         "serviceCount",
         "return a status, or is an older version");
+  }
+
+  /** Returns a change report in the format that the parameters name. */
+  String changes(Map<String, Optional<?>> parameters) {
+    StringJoiner path = new StringJoiner("&", API + "changes?", "");
+    parameters.forEach(
+        (name, value) -> value.ifPresent(it -> path.add(name + "=" + encode(it.toString()))));
+    HttpResponse<InputStream> response = backend.get(path.toString());
+    try (InputStream body = response.body()) {
+      String text = new String(body.readAllBytes(), UTF_8);
+      // Any server has a page, and a 404.
+      if (response.statusCode() == 200 && text.contains("Changes")) {
+        return text;
+      } else if (response.statusCode() != 200
+          && (response.statusCode() != 404 || text.startsWith("There is no "))) {
+        throw new UserErrorException(Printable.line(CodeNames.line(text, MAX_MESSAGE_BYTES)));
+      }
+    } catch (IOException e) {
+      throw new UserErrorException(backend + " broke off its response; try again", e);
+    }
+    throw BackendPort.WEB_UI.mismatch(backend + " does not report changes, or is an older version");
   }
 
   /**

@@ -2,6 +2,7 @@ package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.cli.common.Printable;
+import io.meshspan.cli.common.ProgramName;
 import io.meshspan.diagnosis.finding.Severity;
 import java.net.URI;
 import java.time.Clock;
@@ -80,7 +81,21 @@ final class IncidentText {
     row("Cause", List.of(text("rootCause")));
     row("Impact", List.of(text("impact")));
     row("Next", List.of(text("nextStep"), text("command").isEmpty() ? "" : "$ " + text("command")));
+    JsonNode suggestion = root.path("suggestion");
+    if (suggestion.isObject()) {
+      row(
+          "Model",
+          List.of(
+              suggestion.path("model").asText()
+                  + " suggests: "
+                  + suggestion.path("sentence").asText()));
+    }
     row("Runbook", List.of(text("runbook")));
+    if (root.path("symptomOnly").asBoolean()) {
+      String command =
+          "changes --incident " + text("incident") + (link.isEmpty() ? " FILE..." : "");
+      row("Changes", List.of("$ " + ProgramName.commandLine(command)));
+    }
     row("Link", link.stream().toList());
   }
 

@@ -66,6 +66,9 @@ public final class BackendOptions {
   @Mixin(name = "Alerts")
   private AlertOptions alertOptions;
 
+  @Mixin(name = "Language model")
+  private ModelOptions modelOptions;
+
   BackendOptions() {}
 
   public BackendConfig config() {
@@ -81,7 +84,8 @@ public final class BackendOptions {
             .withSampling(strategies())
             .withLogsLinks(logsLinks())
             .withFamilies(known, diagnosisSettings.read(known.kinds()))
-            .withAlerting(alertOptions.config(System.getenv()));
+            .withAlerting(alertOptions.config(System.getenv()))
+            .withModel(modelOptions.model());
     return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
   }
 

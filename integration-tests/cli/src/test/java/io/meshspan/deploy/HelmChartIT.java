@@ -116,6 +116,8 @@ final class HelmChartIT {
       persistence.size=5Gi           | --keep-bytes=4096m       | 25Gi
       extraArgs={--keep-bytes=1g}    | --keep-bytes=1g          | --keep-bytes=20480m
       tokens.fullSecret=mine         | secretName: mine         | --insecure
+      model.endpoint=http://llm/v1,model.name=m | --model=m     | --model-key-file
+      model.endpoint=http://llm,model.name=m,model.keySecret=k | secretName: k | --model-requests
       image.tag=20270101             | meshspan:20270101        | meshspan:1
           podLabels.app\\.kubernetes\\.io/name=x,podLabels.team=a | team: a | name: x
           podSecurityContext.runAsUser=null | runAsNonRoot          | runAsUser
@@ -131,6 +133,7 @@ final class HelmChartIT {
       textBlock =
           """
       {persistance: {}}                                | persistance
+      {model: {name: m}}                               | endpoint
       {watchers: [{name: a}]}                          | bootstrapServers
       {watchers: [{name: a, bootstrapServers: kafka}]} | bootstrapServers
       {service: {type: LoadBalancer}}                  | set tokens.fullSecret
