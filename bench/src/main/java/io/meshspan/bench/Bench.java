@@ -9,6 +9,7 @@ import io.meshspan.bench.backend.ScaleBench;
 import io.meshspan.bench.backend.SizingBench;
 import io.meshspan.bench.backend.StartBench;
 import io.meshspan.bench.cassandra.CassandraBench;
+import io.meshspan.bench.changes.ChangePrompts;
 import io.meshspan.bench.faults.FaultBench;
 import io.meshspan.bench.kafka.KafkaBench;
 import io.meshspan.bench.requests.RequestBench;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       BackendBench.class,
       CassandraBench.class,
+      ChangePrompts.class,
       DayOfSpans.class,
       DiskBench.class,
       EvidenceBench.class,

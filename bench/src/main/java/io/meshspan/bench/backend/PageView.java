@@ -57,6 +57,11 @@ final class PageView {
             "search" + all + "&spans=auto&sort=duration&grouped=true&limit=200"));
   }
 
+  /** As in changes-view.js. */
+  static List<Part> changes(TimeRange range) {
+    return List.of(frame(range), Part.of("services", "changes" + during(range)));
+  }
+
   /** What every page requests, as in app-header.js and mesh-chooser.js. */
   private static Part frame(TimeRange range) {
     return Part.of(

@@ -111,6 +111,7 @@ public final class SizingBench implements Callable<Integer> {
     time(PageView::slowestTraces, "slowest traces, the filled range", "3,000", () -> stored);
     time(PageView::overview, "overview, its last 15 minutes", "300", () -> quarter);
     time(PageView::consumers, "Consumers, its last 15 minutes", "300", () -> quarter);
+    time(PageView::changes, "Changes, its last 15 minutes", "1,000", () -> quarter);
     time(PageView::consumers, "Consumers, the filled range", "none", () -> stored);
     time(PageView::overview, "overview, from the start until now", "300", present);
     time(PageView::consumers, "Consumers, from the start until now", "300", present);
