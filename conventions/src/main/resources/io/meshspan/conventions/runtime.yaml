@@ -901,7 +901,7 @@ groups:
       No thread of a pool has been idle for a while, so its next tasks wait. Reported every 30
       seconds while that lasts.
     note: >-
-      The threads may make progress, so this is no stall, and no finding. The activity and the stack
+      The threads may make progress, so this is not a stall, and raises no finding. The activity and the stack
       are the latest sample of one thread.
     source: Gregg, Thinking Methodically about Performance, ACM Queue, 2012
     attributes:

@@ -11,7 +11,6 @@ import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.input.SpanInputs;
 import io.meshspan.cli.remote.QueryOptions;
-import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.query.NotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,6 +52,7 @@ public final class ChangesCommand implements Callable<Integer> {
 
   @Mixin private QueryOptions query;
 
+  @Mixin private SettingsOption settings;
   @Mixin private FamiliesOption families;
 
   @Option(
@@ -111,8 +111,8 @@ public final class ChangesCommand implements Callable<Integer> {
     require(
         since == null || until == null || since.isBefore(until), "--since must be before --until");
     require(
-        !families.isSet() || !files.isEmpty(),
-        "--families applies to files of spans; a backend takes it with \"up\"");
+        !(families.isSet() || settings.isSet()) || !files.isEmpty(),
+        "--families and --diagnosis-settings apply to files of spans; a backend takes them with \"up\"");
     String text = files.isEmpty() ? ofBackend() : ofFiles();
     PrintWriter out = spec.commandLine().getOut();
     if (isJson) {
@@ -149,7 +149,7 @@ public final class ChangesCommand implements Callable<Integer> {
   private String ofFiles() throws IOException {
     Families known = families.read();
     try (RecordedChanges recorded =
-        new RecordedChanges(known.registry(), DiagnosisSettings.DEFAULTS)) {
+        new RecordedChanges(known.registry(), settings.read(known.kinds()).current())) {
       SpanInputs inputs =
           new SpanInputs(it -> spec.commandLine().getErr().println("meshspan: " + it));
       FileReport report = new FileReport();

@@ -41,7 +41,7 @@ final class ModelOptions {
   @Option(
       names = "--model-requests-per-hour",
       paramLabel = "N",
-      description = "The most requests in any hour (default: " + DEFAULT_REQUESTS + ").")
+      description = "Maximum requests per hour (default: " + DEFAULT_REQUESTS + ").")
   private Integer requestsPerHour;
 
   ModelOptions() {}

@@ -60,6 +60,7 @@ final class LogMessage {
   private long reportedAt;
   private long stackAt;
   private int rareReports;
+  private boolean wasRare;
   private boolean hasEndedThread;
   private String id;
   private String text;
@@ -102,9 +103,12 @@ final class LogMessage {
   boolean isDue(long now, long steadyAt) {
     if (total == reportedTotal || hasEndedThread) {
       return hasEndedThread;
-    } else if (series != reportedSeries) {
-      boolean isRare = rareReports < MAX_RARE_REPORTS && series.lastAt - steadyAt > 0;
-      return !key.isPlainInfo() || series.isEstablished() || isRare;
+    } else if (isRare()) {
+      return series != reportedSeries
+          && rareReports < MAX_RARE_REPORTS
+          && series.lastAt - steadyAt > 0;
+    } else if (isNew()) {
+      return true;
     }
     long age = now - series.since;
     boolean isRoutine = key.level() == MessageLevel.INFO && age > SECONDS.toNanos(300);
@@ -112,7 +116,7 @@ final class LogMessage {
     return now - reportedAt >= SECONDS.toNanos(age < SECONDS.toNanos(60) ? 5 : latePeriod);
   }
 
-  /** Lower is more urgent: new series, then young ones, each by level. */
+  /** Lower is more urgent: new series, then young ones, each by level, then rare information. */
   int rank(long now) {
     int byLevel =
         switch (key.level()) {
@@ -121,10 +125,16 @@ final class LogMessage {
           case INFO -> 2;
         };
     int byAge = now - series.since < SECONDS.toNanos(60) ? 3 : 6;
-    if (key.isPlainInfo() && !series.isEstablished()) {
-      return byLevel + 2; // the diagnosis needs new series that repeat, and not these
-    }
-    return byLevel + (series != reportedSeries || hasEndedThread ? 0 : byAge);
+    return isRare() ? Integer.MAX_VALUE : byLevel + (isNew() || hasEndedThread ? 0 : byAge);
+  }
+
+  private boolean isRare() {
+    return key.isPlainInfo() && !series.isEstablished();
+  }
+
+  /** The diagnosis ignores a series while it is rare. */
+  private boolean isNew() {
+    return series != reportedSeries || wasRare;
   }
 
   long lastAt() {
@@ -179,7 +189,8 @@ final class LogMessage {
     LogReport report = new LogReport(id, key, origin, text, thread, sent, counts, ages, span);
     stackAt = sent.stacktrace().isEmpty() ? stackAt : now;
     exception = withoutStack();
-    rareReports += series == reportedSeries || series.isEstablished() ? 0 : 1;
+    wasRare = isRare();
+    rareReports += wasRare ? 1 : 0;
     reportedSeries = series;
     reportedTotal = total;
     reportedAt = now;

@@ -1,6 +1,5 @@
 package io.meshspan.agent.evidence.text;
 
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -55,6 +54,8 @@ final class Quantities {
           (?![\\p{L}\\w@/]|[.:,-]\\w|\\s\\d)
           """);
 
+  private static final Pattern ABOUT_VERSIONS =
+      Pattern.compile("(?<!\\p{L})(version|VERSION)|Version");
   private static final Pattern BEFORE_VERSION = labelOf("version");
 
   private Quantities() {}
@@ -84,7 +85,7 @@ final class Quantities {
         text.kept.set(start, found.end());
       }
     }
-    if (wording.toLowerCase(Locale.ROOT).contains("version")) {
+    if (ABOUT_VERSIONS.matcher(wording).find()) {
       keepVersions(text, from, wording);
     }
   }

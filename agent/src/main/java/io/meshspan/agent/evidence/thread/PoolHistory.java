@@ -76,14 +76,14 @@ final class PoolHistory {
   /** Whether a thread is in the midst of a task, given that its whole pool is in that place. */
   boolean isWorking(ThreadHistory thread) {
     StackSample stack = thread.stack;
-    boolean isWorking = stack.isInExecutor() || isBelowIdlePlace(stack, 0);
+    boolean isInTask = stack.isInExecutor() || isBelowIdlePlace(stack, 0);
     return switch (stack.operation()) {
       case IDLE, PIPE, FILE, CONSOLE -> false;
       case LOCK, NETWORK -> true;
-      case RUN -> thread.isBusy() && (isWorking || stack.depth() > 2);
+      case RUN -> thread.isBusy() && (isInTask || stack.depth() > 2);
       // A loop may sleep at a latch, so short waits count only below the idle place.
       case RESULT ->
-          isBelowIdlePlace(stack, 1) || (thread.stillTime > 0 && (isWorking || stack.depth() > 4));
+          isBelowIdlePlace(stack, 1) || (thread.stillTime > 0 && (isInTask || stack.depth() > 4));
       case TAKE -> hasLeftQueue(stack);
       case READ ->
           (hasLeftQueue(stack) && idlePlace.operation().awaitsWork())

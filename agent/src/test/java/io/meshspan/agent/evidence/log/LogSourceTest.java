@@ -106,6 +106,15 @@ class LogSourceTest {
   }
 
   @Test
+  void rareInformationIsReportedAgainAsSoonAsItRepeats() {
+    poll(100);
+
+    assertThat(poll(11, () -> logger.info("Refused")))
+        .map(it -> it.counts().total())
+        .containsExactly(1L, 11L);
+  }
+
+  @Test
   void anExitWaitsForErrorsButNotForItsFarewell() {
     poll(100);
     logger.info("Stopping");

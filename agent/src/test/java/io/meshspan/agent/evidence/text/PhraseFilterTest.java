@@ -111,7 +111,7 @@ class PhraseFilterTest {
   })
   void keepsAVersionWhereTheProgramSpeaksOfOne(String value, boolean isKept) {
     assertThat(message(Shop.version(value)).contains(value)).isEqualTo(isKept);
-    assertThat(stored(value)).doesNotContain(value);
+    assertThat(message(Shop.conversion(value))).doesNotContain(value);
   }
 
   @Test

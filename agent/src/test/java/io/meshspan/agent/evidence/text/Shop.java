@@ -115,4 +115,8 @@ final class Shop {
   static String version(String value) {
     return "The till has the wrong version " + value;
   }
+
+  static String conversion(String value) {
+    return "Conversion has failed for " + value;
+  }
 }

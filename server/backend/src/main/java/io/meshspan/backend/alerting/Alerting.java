@@ -151,12 +151,12 @@ public final class Alerting implements AutoCloseable {
     if (!unexplained.isEmpty()) {
       explanations.prepare(unexplained);
     }
-    Set<Long> suggested = explanations.takeNewSuggestions();
+    Set<Long> news = explanations.takeNews();
     boolean isChanged = false;
     for (int i = 0; i < routes.size(); i++) {
       Route route = routes.get(i);
       List<Notification> notifications =
-          byRoute.get(i).stream().map(each -> each.updatedIf(suggested)).toList();
+          byRoute.get(i).stream().map(each -> each.updatedIf(news)).toList();
       route.senders().forEach(sender -> sender.outbox().add(notifications));
       isChanged |= notifications.stream().anyMatch(each -> each.event() != Event.CONTINUES);
     }

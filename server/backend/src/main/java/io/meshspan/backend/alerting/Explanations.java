@@ -9,7 +9,7 @@ import java.util.Set;
 public interface Explanations {
   Explanations NONE = new Explanations() {};
 
-  /** Looks up the changes of these incidents. It waits briefly, and no other method blocks. */
+  /** Looks up the changes of these incidents. It waits briefly for them. */
   default void prepare(Set<Long> incidents) {}
 
   /** The first lines of an incident's change report, if they have been prepared. */
@@ -22,8 +22,8 @@ public interface Explanations {
     return Optional.empty();
   }
 
-  /** Returns the incidents that have got a suggestion since the last call. */
-  default Set<Long> takeNewSuggestions() {
+  /** Returns the incidents that have got a suggestion or late changes since the last call. */
+  default Set<Long> takeNews() {
     return Set.of();
   }
 }

@@ -5,15 +5,17 @@ import io.meshspan.backend.task.TaskMonitor;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.query.NotFoundException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Gives alerts the first lines of their change reports, and the model's suggestions. */
 public final class AlertExplanations implements Explanations, AutoCloseable {
-  /** Alerts wait this long for their reports. A later one goes into the next notification. */
+  /** Alerts wait this long for their reports. A later one causes an update. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Most causes are in these lines, and a chat message has no room for more. */
@@ -37,6 +39,7 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
   private final Suggestions suggestions;
   private final TaskMonitor monitor;
   private final Map<Long, List<String>> lines = new ConcurrentHashMap<>();
+  private final Set<Long> late = ConcurrentHashMap.newKeySet();
   private final ThreadPoolExecutor executor =
       new ThreadPoolExecutor(
           0,
@@ -62,25 +65,25 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
   public void prepare(Set<Long> incidents) {
     // If the last alerts still wait for the store, these would wait in vain.
     boolean isIdle = executor.getActiveCount() == 0;
-    Future<?> done =
-        executor.submit(() -> incidents.stream().limit(MAX_WAITING).forEach(this::read));
+    CompletableFuture<?> done =
+        CompletableFuture.runAsync(
+            () -> incidents.stream().limit(MAX_WAITING).forEach(this::read), executor);
     try {
       done.get(isIdle ? TIMEOUT.toMillis() : 0, TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      monitor.failed(e.getCause());
-    } catch (TimeoutException e) {
-      // The alerts go out without their lines.
+    } catch (ExecutionException | TimeoutException e) {
+      var unused = done.thenRun(() -> late.addAll(incidents));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   private void read(long incident) {
-    ChangeReports current = reports.get();
-    Set<Long> known =
-        current.findings().stream().map(Finding::incident).collect(Collectors.toSet());
-    lines.keySet().retainAll(known);
-    if (known.contains(incident)) {
+    try {
+      ChangeReports current = reports.get();
+      lines
+          .keySet()
+          .retainAll(
+              current.findings().stream().map(Finding::incident).collect(Collectors.toSet()));
       lines.put(
           incident,
           current
@@ -92,11 +95,18 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
               .limit(MAX_LINES)
               .map(each -> CodeNames.line(each.sentence(), MAX_LINE))
               .toList());
+    } catch (NotFoundException e) {
+      // It has been withdrawn since.
+    } catch (RuntimeException e) {
+      monitor.failed(e);
     }
   }
 
   @Override
   public List<String> changesOf(Incident incident) {
+    if (lines.putIfAbsent(incident.id(), List.of()) == null) {
+      executor.execute(() -> read(incident.id())); // after a restart, for the next resend
+    }
     return lines.getOrDefault(incident.id(), List.of());
   }
 
@@ -109,8 +119,18 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
   }
 
   @Override
-  public Set<Long> takeNewSuggestions() {
-    return suggestions.takeNews();
+  public Set<Long> takeNews() {
+    Set<Long> news = new HashSet<>(suggestions.takeNews());
+    news.forEach(late::remove);
+    if (!news.isEmpty()) {
+      prepare(Set.copyOf(news)); // the model has seen later lines than the first alert
+    }
+    for (long each : late) {
+      if (late.remove(each) && !lines.getOrDefault(each, List.of()).isEmpty()) {
+        news.add(each);
+      }
+    }
+    return news;
   }
 
   @Override

@@ -45,12 +45,12 @@ public record LanguageModel(AlertTarget endpoint, String name, int requestsPerHo
       AlertTarget.Response response =
           endpoint.chatCompletionsApi().exchange(request.toString(), TIMEOUT, MAX_RESPONSE_BYTES);
       if (response.status() != 200) {
-        throw new FailureException("status " + response.status() + advice(response.status()));
+        throw new FailureException("HTTP " + response.status() + advice(response.status()));
       }
       JsonNode json = JSON.readTree(response.body());
       JsonNode message = json.at("/choices/0/message");
       if (!message.isObject()) {
-        throw new FailureException("the response is no chat completion; check --model-endpoint");
+        throw new FailureException("the response is not a chat completion; check --model-endpoint");
       }
       return new Answer(
           message.path("content").asText(""),

@@ -28,6 +28,10 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
   private static final Pattern FIELD =
       Pattern.compile("(?im)^[\\s>*#-]{0,8}(root cause|next step|lines)[* ]{0,3}:[* ]{0,4}");
 
+  /** The character without which a chat tool makes no link of an address. */
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?i):(?=//)|(?<=\\w)\\.(?=[a-z]{2,24}/|(com|net|org|io)(?!\\.?\\w))");
+
   private static final Pattern UNKNOWN = Pattern.compile("(?i)\\W*unknown(\\s*[^\\w\\s].*)?");
   private static final Pattern NUMBERS = Pattern.compile("\\b(\\d{1,3})(?:[-–](\\d{1,3}))?\\b");
 
@@ -46,7 +50,10 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
       String paragraph = text.substring(labels.get(i).end(), end).strip().split("\\R\\s*\\R", 2)[0];
       fields.putIfAbsent(
           labels.get(i).group(1).toLowerCase(Locale.ROOT),
-          InertText.plain(CodeNames.line(paragraph, MAX_TEXT)));
+          InertText.plain(
+              ADDRESS
+                  .matcher(CodeNames.line(paragraph.replace("*", ""), MAX_TEXT))
+                  .replaceAll("[$0]")));
     }
     String rootCause = fields.getOrDefault("root cause", "");
     if (UNKNOWN.matcher(rootCause).matches()) {

@@ -165,7 +165,7 @@ public final class Suggestions {
     List<Long> times =
         state.requestTimes().stream().filter(each -> Math.abs(now - each) < Times.HOUR).toList();
     if (times.size() >= model.orElseThrow().requestsPerHour()) {
-      warn("Incidents wait for the language model, as --model-requests-per-hour is reached");
+      warn("The language model's hourly limit is reached; raise --model-requests-per-hour");
       return;
     }
     Optional<Asked> last = asked(incident);
@@ -211,7 +211,7 @@ public final class Suggestions {
       return parsed;
     } catch (LanguageModel.FailureException e) {
       outcomes.get(Outcome.FAILED).increment();
-      warn("The language model at " + asked.endpoint() + " does not answer: " + e.getMessage());
+      warn("A request to the language model at " + asked.endpoint() + " failed: " + e.getMessage());
       return Optional.empty();
     }
   }

@@ -87,6 +87,15 @@ final class SuggestionTest {
   }
 
   @Test
+  void addressesAreNoLinksButNamesOfCodeStay() {
+    String answer =
+        "Root cause: *See* evil.example/a, slack://b or evil.com. java.net.Socket waits.\nLines: 1";
+
+    assertThat(parse(answer).orElseThrow().rootCause())
+        .isEqualTo("See evil[.]example/a, slack[:]//b or evil[.]com. java.net.Socket waits.");
+  }
+
+  @Test
   void noAnswerThrowsOrYieldsALinkOrASecondLine() {
     String[] parts = {
       "\nRoot cause: ",

@@ -6,6 +6,7 @@ import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.Change.Chart;
 import io.meshspan.store.model.AttributeValue;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;
@@ -233,16 +234,19 @@ final class AttributeSeries {
     Map<String, Stretch> stalled = new LinkedHashMap<>();
     Object partitions = spans.get(start - 1).get(AttributeNames.CONSUMER_GROUP_PARTITIONS);
     List<String> names = partitionsOf(start - 1);
+    List<List<AttributeValue>> lists = new ArrayList<>();
+    for (int i = 0; i < times.length; i++) {
+      boolean isSame =
+          Objects.equals(partitions, spans.get(i).get(AttributeNames.CONSUMER_GROUP_PARTITIONS));
+      lists.add(
+          isSame && value(i) instanceof AttributeValue.ArrayValue list ? list.values() : List.of());
+    }
     for (int p = 0; p < names.size(); p++) {
       double[] numbers = new double[times.length];
       for (int i = 0; i < times.length; i++) {
         // NaN differs from all numbers, so another list of partitions ends a stall.
         numbers[i] =
-            value(i) instanceof AttributeValue.ArrayValue list
-                    && p < list.values().size()
-                    && partitions.equals(spans.get(i).get(AttributeNames.CONSUMER_GROUP_PARTITIONS))
-                ? Declarations.numberOf(list.values().get(p))
-                : Double.NaN;
+            p < lists.get(i).size() ? Declarations.numberOf(lists.get(i).get(p)) : Double.NaN;
       }
       String name = CodeNames.line(names.get(p), 80);
       stall(numbers).ifPresent(it -> stalled.put(name, it));

@@ -75,17 +75,20 @@ public record Change(
   }
 
   Change withoutLogText() {
-    return new Change(number, at, until, type, nodes, where, text, "", chart, trace, stack);
+    return logText.isEmpty()
+        ? this
+        : new Change(number, at, until, type, nodes, where, text, "", chart, trace, "");
   }
 
   /** Its line without the number, in UTC and with single spaces. */
   public String sentence() {
-    return line(ZoneOffset.UTC).strip().replaceFirst("\\d+ +", "").replaceAll(" +", " ");
+    return line(ZoneOffset.UTC, false).strip().replaceFirst("\\d+ +", "").replaceAll(" +", " ");
   }
 
   /** For example {@code 1 21:27:01.9 stopped inventory: Feed.refresh: 0.3/s → 0/s}. */
-  public String line(ZoneId zone) {
-    DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(zone);
+  String line(ZoneId zone, boolean hasDays) {
+    DateTimeFormatter clock =
+        DateTimeFormatter.ofPattern((hasDays ? "MM-dd " : "") + "HH:mm:ss.S").withZone(zone);
     Function<Long, String> time = nanos -> clock.format(Instant.EPOCH.plusNanos(nanos));
     return String.format(
         Locale.ROOT,
@@ -95,12 +98,12 @@ public record Change(
         type.label(),
         where,
         text,
-        until.map(time).map(it -> " (until " + it.substring(0, 8) + ")").orElse(""),
+        until.map(time).map(it -> " (until " + it.substring(0, it.length() - 2) + ")").orElse(""),
         logText.isEmpty() ? "" : ". Log text: " + logText);
   }
 
   /** The characters that its line takes, at most. */
   int size() {
-    return line(ZoneOffset.UTC).length() + 2;
+    return line(ZoneOffset.UTC, true).length() + 2;
   }
 }

@@ -10,6 +10,7 @@ import io.meshspan.query.protocols.ReportScan;
 import io.meshspan.query.runtime.RuntimeScan;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -61,6 +62,10 @@ public record ChangeReport(
 
   private static final int MAX_NODES = 12;
 
+  /** Spans that were not read in time would cause these. */
+  private static final Set<Type> OF_ABSENCE =
+      Set.of(Type.SILENT, Type.NEW, Type.MORE, Type.STOPPED, Type.FEWER);
+
   private static final ReportScan.Selection REPORTS =
       ReportScan.Selection.of(
           SpanNames.RUNTIME_STATUS,
@@ -86,8 +91,10 @@ public record ChangeReport(
     Collection<Operation> all = operations.read(name -> !REPORTS.names().contains(name), settings);
     readReports(scan, settings);
     StateChanges.report(scan, operations.typedSpans());
+    boolean isCounted = scan.hasTime();
     OperationChanges.report(scan, operations, all);
     EventChanges.report(scan);
+    scan.facts.removeIf(each -> !isCounted && OF_ABSENCE.contains(each.type));
 
     Function<Node, String> names = scan.names();
     List<Change> lines = new ArrayList<>(Lines.of(scan.facts, scan.window, names));
@@ -167,7 +174,7 @@ public record ChangeReport(
   }
 
   private static List<String> summaryOf(ChangeScan scan, Map<Type, Integer> removed) {
-    if (scan.nodes().isEmpty()) {
+    if (scan.nodes().isEmpty() && scan.hasTime()) {
       return List.of("No spans are stored for this time.");
     }
     Set<Type> changed = scan.facts.stream().map(each -> each.type).collect(Collectors.toSet());
@@ -206,9 +213,10 @@ public record ChangeReport(
 
   /** The report as lines of plain text, with at most {@link #MAX_CHARACTERS}. */
   public String text(ZoneId zone) {
+    boolean hasDays = end - start > Duration.ofHours(12).toNanos();
     DateTimeFormatter day = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(zone);
     DateTimeFormatter last =
-        DateTimeFormatter.ofPattern("HH:mm:ss zzz", Locale.ROOT)
+        DateTimeFormatter.ofPattern((hasDays ? "yyyy-MM-dd " : "") + "HH:mm:ss zzz", Locale.ROOT)
             .withZone(zone.equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone);
     StringBuilder text = new StringBuilder("Changes");
     Stream.concat(
@@ -217,13 +225,16 @@ public record ChangeReport(
         .forEach(each -> text.append(" in ").append(CodeNames.line(each, 100)));
     text.append(" from ").append(day.format(Instant.EPOCH.plusNanos(start)));
     text.append(" to ").append(last.format(Instant.EPOCH.plusNanos(end)));
-    text.append(", compared with the ").append(Words.duration(start - from)).append(" before\n");
+    text.append(
+        start == from
+            ? ", without a baseline\n"
+            : ", compared with the " + Words.duration(start - from) + " before\n");
     if (!nodes.isEmpty()) {
       text.append("Nodes: ")
           .append(CodeNames.line(Words.list(nodes, MAX_NODES, ", "), 300))
           .append('\n');
     }
-    changes.forEach(each -> text.append(each.line(zone)).append('\n'));
+    changes.forEach(each -> text.append(each.line(zone, hasDays)).append('\n'));
     return text.append(changes.isEmpty() && !nodes.isEmpty() ? "Nothing has changed. " : "")
         .append(String.join(" ", summary))
         .append('\n')

@@ -125,9 +125,9 @@ final class ChangeScan {
             }));
   }
 
-  private boolean hasTime() {
+  boolean hasTime() {
     if (deadline.isExpired()) {
-      notes.add("The time limit was reached, so rates may be wrong. Choose a shorter range.");
+      notes.add("The time limit was reached, so changes may be missing. Choose a shorter range.");
     }
     return !deadline.isExpired();
   }

@@ -35,12 +35,19 @@ final class Contrast {
   private static final double MIN_ALLOCATED = 10e6;
 
   private static final Pattern URL = Pattern.compile("url\\.(full|path)|http\\.(url|target)");
+  private static final Pattern QUERY = Pattern.compile("db\\.(query\\.text|statement)");
+
+  /** A report goes into alerts and prompts, so it names these attributes without their values. */
+  private static final Pattern PERSONAL =
+      Pattern.compile(
+          "(?i).*(user(?!_agent)|session|client\\.(address|ip)|client_ip|peer\\.addr|header|parameter|url\\.query|mail|phone|token|secret|password|key).*");
+
   private static final String CHILDREN = "child spans";
   private static final int MAX_DIFFERENCES = 3;
 
   private Contrast() {}
 
-  /** For example {@code tenant.id=acme, 40 child spans (usually 2)}; "" if nothing differs. */
+  /** For example {@code tenant.id=acme, 40 child spans (before: 2)}; "" if nothing differs. */
   static String of(List<Example> shifted, List<Example> usual) {
     if (shifted.isEmpty() || usual.size() < MIN_EXAMPLES) {
       return "";
@@ -57,6 +64,7 @@ final class Contrast {
               } else if (4 * values.size() >= 3 * shifted.size()
                   && !(key.equals(CHILDREN) && median(values) <= FACTOR)) {
                 difference(values, before.getOrDefault(key, List.of()), usual.size())
+                    .map(it -> PERSONAL.matcher(key).matches() ? "…" : it)
                     .ifPresent(it -> differences.add(CodeNames.line(key, 60) + "=" + it));
               }
             });
@@ -79,12 +87,16 @@ final class Contrast {
     return values;
   }
 
-  /** A URL without its server, query and IDs. */
+  /** A URL without its server, query and IDs; a statement without its literals. */
   private static AttributeValue comparable(Attribute attribute) {
-    return URL.matcher(attribute.key()).matches()
-        ? new AttributeValue.StringValue(
-            Words.masked(attribute.value().text().replaceAll("^\\w+://[^/]*|\\?.*", "")))
-        : attribute.value();
+    boolean isUrl = URL.matcher(attribute.key()).matches();
+    if (!isUrl && !QUERY.matcher(attribute.key()).matches()) {
+      return attribute.value();
+    }
+    String text = attribute.value().text();
+    return new AttributeValue.StringValue(
+        Words.masked(
+            isUrl ? text.replaceAll("^\\w+://[^/]*|\\?.*", "") : text.replaceAll("'[^']*'?", "?")));
   }
 
   private static Optional<String> difference(
@@ -93,14 +105,14 @@ final class Contrast {
     double usual = median(before);
     if (median > FACTOR * Math.max(1, usual)
         && before.stream().allMatch(it -> median(List.of(it)) < median)) {
-      return Optional.of(Amounts.number(median) + " (usually " + Amounts.number(usual) + ")");
+      return Optional.of(Amounts.number(median) + " (before: " + Amounts.number(usual) + ")");
     }
     AttributeValue value = values.get(values.size() / 2);
     int usualCount = Collections.frequency(before, value);
     if (8 * Collections.frequency(values, value) < 7 * values.size()) {
       return Optional.empty();
     } else if (usualCount == 0 && before.size() == usualSpans && Set.copyOf(before).size() == 1) {
-      return Optional.of(Words.value(value) + " (usually " + Words.value(before.get(0)) + ")");
+      return Optional.of(Words.value(value) + " (before: " + Words.value(before.get(0)) + ")");
     }
     return Optional.of(Words.value(value))
         .filter(any -> values.size() >= MIN_EXAMPLES && 2 * usualCount <= usualSpans);

@@ -118,7 +118,7 @@ final class EpisodeChanges {
         new Reading(
             Type.BUSY, Words.masked(thread), busy.since(), nanos / 1e9, "seconds busy", false),
         () ->
-            "thread %s works, but has not been idle for %s. It was last seen %s%s"
+            "thread %s has been busy for %s, and was last seen %s%s"
                 .formatted(
                     thread,
                     Words.duration(nanos),
@@ -143,9 +143,9 @@ final class EpisodeChanges {
     String text =
         switch (fields.text(AttributeNames.RUNTIME_TCP_SIGN)) {
           case EnumValues.RUNTIME_TCP_SIGN_ACCEPT_QUEUE ->
-              "does not accept the connections that wait at " + address;
+              "connections wait in the accept queue of " + address;
           case EnumValues.RUNTIME_TCP_SIGN_ZERO_WINDOW ->
-              address + " does not read what it is sent";
+              address + " has stopped reading (TCP zero window)";
           case EnumValues.RUNTIME_TCP_SIGN_CONNECTING ->
               "attempts to connect to " + address + " get no answer";
           default -> "bytes sent to " + address + " stay unacknowledged";
@@ -198,7 +198,10 @@ final class EpisodeChanges {
     Episode episode =
         episodes.computeIfAbsent(
             new Key(reading.type(), reading.key(), node),
-            any -> scan.hasRoom(episodes.size(), MAX_EPISODES, "reports") ? new Episode() : null);
+            any ->
+                scan.hasRoom(episodes.size(), MAX_EPISODES, "JVM diagnostics")
+                    ? new Episode()
+                    : null);
     if (episode == null) {
       return;
     }
@@ -212,7 +215,7 @@ final class EpisodeChanges {
         episode.peak = reading;
         episode.peakAt = at;
         episode.text = text.get();
-        episode.stack = stack;
+        episode.stack = stack.intern(); // replicas block in the same places
         episode.trace = span.traceId();
       }
     } else if (window.isBaseline(at) && !window.isRecent(reading.since())) {

@@ -33,7 +33,8 @@ final class EventChanges {
   /** An event is a change if it has this many times its usual rate. */
   private static final int FACTOR = 4;
 
-  private static final Pattern PROBLEM = Pattern.compile("(?i)WARN.*|ERROR.*|FATAL.*|SEVERE");
+  private static final Pattern WARNING = Pattern.compile("(?i)WARN.*");
+  private static final Pattern ERROR = Pattern.compile("(?i)ERROR.*|FATAL.*|SEVERE");
 
   private record Seen(
       Node node, long at, String text, String logText, TraceId trace, String stack) {}
@@ -53,32 +54,38 @@ final class EventChanges {
 
   private final ChangeScan scan;
   private final Window window;
+  private final boolean isOfWarnings;
   private final Side before = new Side();
   private final Side now = new Side();
 
-  private EventChanges(ChangeScan scan) {
+  private EventChanges(ChangeScan scan, boolean isOfWarnings) {
     this.scan = scan;
+    this.isOfWarnings = isOfWarnings;
     window = scan.window;
   }
 
+  /** Warnings have their own sample, since a flood of them would crowd out the rest. */
   static void report(ChangeScan scan) {
-    new EventChanges(scan).report();
-  }
-
-  private void report() {
-    List<SpanPredicate> any = new ArrayList<>();
+    List<SpanPredicate> others = new ArrayList<>(List.of(logged(ERROR)));
     for (String name : scan.declarations.events()) {
-      any.add(new SpanPredicate.OnText(TextField.EVENT_NAME, name));
+      others.add(new SpanPredicate.OnText(TextField.EVENT_NAME, name));
     }
-    any.add(
+    others.add(
         new SpanPredicate.OnText(TextField.EVENT_NAME, LogSpans.EXCEPTION_EVENT)
             .and(new SpanPredicate.OnStatus(Set.of(Status.Code.UNSET, Status.Code.OK))));
-    any.add(
-        new SpanPredicate.OnAttribute(
-            Set.of(SpanPredicate.Place.EVENT),
-            LogSpans.SEVERITY,
-            it -> PROBLEM.matcher(it.text()).matches()));
-    SpanPredicate wanted = scan.named(name -> true).and(new SpanPredicate.Any(any));
+    new EventChanges(scan, false).report(new SpanPredicate.Any(others));
+    new EventChanges(scan, true).report(logged(WARNING));
+  }
+
+  private static SpanPredicate logged(Pattern severity) {
+    return new SpanPredicate.OnAttribute(
+        Set.of(SpanPredicate.Place.EVENT),
+        LogSpans.SEVERITY,
+        it -> severity.matcher(it.text()).matches());
+  }
+
+  private void report(SpanPredicate withEvents) {
+    SpanPredicate wanted = scan.named(name -> true).and(withEvents);
     scan.queries.observe(
         SpanProjection.of(window.whole(), wanted),
         scan.inTime(
@@ -139,11 +146,14 @@ final class EventChanges {
   /** Returns "" for an event that is not reported. */
   private String textOf(Event event, SpanFields fields, Span span) {
     String severity = fields.text(LogSpans.SEVERITY);
-    if (scan.declarations.events().contains(event.name())) {
+    if (WARNING.matcher(severity).matches() != isOfWarnings) {
+      return "";
+    } else if (scan.declarations.events().contains(event.name())) {
       return scan.newSpans.contains(span.name())
           ? ""
           : event.name() + ": " + scan.declarations.describe(event.name(), List.of(fields));
-    } else if (PROBLEM.matcher(severity).matches()) {
+    } else if (isOfWarnings || ERROR.matcher(severity).matches()) {
+      scan.observed(ChangeScan.Source.MESSAGES, 0);
       String type = CodeNames.ofClass(fields.text(AttributeNames.EXCEPTION_TYPE));
       return (CodeNames.line(severity, 8) + " " + type).strip();
     }

@@ -88,7 +88,7 @@ final class MessageChanges {
       if (message.first == null || report.lastAt() < message.first.lastAt()) {
         message.first = report;
         message.trace = span.traceId();
-        message.stack = RuntimeScan.stack(fields, AttributeNames.EXCEPTION_STACKTRACE);
+        message.stack = RuntimeScan.stack(fields, AttributeNames.EXCEPTION_STACKTRACE).intern();
       }
     } else if (isAtStart) {
       message.isOfEarlierStart |= window.isBaseline(report.lastAt());

@@ -15,7 +15,7 @@ final class Operation {
   private static final int MIN_OWN_BASELINE = 20;
 
   /** A span is slow above this quantile of the baseline, and this multiple of its median. */
-  private static final double SLOW_QUANTILE = 0.95;
+  static final double SLOW_QUANTILE = 0.95;
 
   private static final double SLOW_FACTOR = 1.5;
 
@@ -64,22 +64,22 @@ final class Operation {
       return new Stretch(0, durations.length).sum(durations);
     }
 
-    /** In nanoseconds, interpolated within its bucket. */
+    /** In nanoseconds, interpolated within its bucket; infinite without a baseline. */
     double quantile(double share) {
       double rank = share * baselineSpans();
-      int bucket = 0;
-      for (;
-          bucket < durations.length - 1 && (rank > durations[bucket] || durations[bucket] == 0);
-          bucket++) {
-        rank -= durations[bucket];
+      for (int bucket = 0; bucket < durations.length; rank -= durations[bucket++]) {
+        if (durations[bucket] > 0 && rank <= durations[bucket]) {
+          return Math.pow(2, bucket - 1 + rank / durations[bucket]);
+        }
       }
-      return Math.pow(2, bucket - 1 + (durations[bucket] == 0 ? 0 : rank / durations[bucket]));
+      return Double.POSITIVE_INFINITY;
     }
   }
 
   final Key key;
   final Map<Node, Series> nodes = new LinkedHashMap<>();
   private final int steps;
+  private Series commonBaseline;
 
   Operation(Key key, int steps) {
     this.key = key;
@@ -115,8 +115,13 @@ final class Operation {
     return SpanRollup.bucket(nanos) > series.slowAbove;
   }
 
-  Series baselineOf(Series series) {
-    return series.baselineSpans() >= MIN_OWN_BASELINE ? series : sum(nodes.keySet());
+  private Series baselineOf(Series series) {
+    if (series.baselineSpans() >= MIN_OWN_BASELINE) {
+      return series;
+    } else if (commonBaseline == null) {
+      commonBaseline = sum(nodes.keySet());
+    }
+    return commonBaseline;
   }
 
   Series sum(Collection<Node> of) {

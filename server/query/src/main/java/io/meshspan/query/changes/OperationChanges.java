@@ -4,7 +4,6 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
-import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.SelfTime;
 import io.meshspan.query.changes.Change.Chart;
 import io.meshspan.query.changes.Change.Type;
@@ -73,19 +72,14 @@ final class OperationChanges {
     new OperationChanges(scan, Examples.of(scan, reader, shifts)).report();
   }
 
+  /** A typed span has its own line, and all operations of a new service are new. */
   private static boolean isReportedElsewhere(Shift shift, ChangeScan scan) {
-    long middle = scan.window.timeOf(shift.stretch.from() + 1);
-    if (shift.type == Type.NEW) {
-      // All operations of a new service are new.
-      return scan.declarations.isTyped(shift.operation.key.name())
-          || scan.nodes().stream()
-              .noneMatch(
-                  it ->
-                      it.service().equals(shift.operation.key.service())
-                          && it.firstAt < scan.window.start);
-    }
-    return shift.isDrop()
-        && shift.nodes.stream().allMatch(it -> it.isAbsentAt(middle, Launch.STARTING / 2));
+    Operation.Key key = shift.operation.key;
+    return shift.type == Type.NEW
+        && (scan.declarations.isTyped(key.name())
+            || scan.nodes().stream()
+                .noneMatch(
+                    it -> it.service().equals(key.service()) && it.firstAt < scan.window.start));
   }
 
   /** A few spans that only just succeed add nothing to many that fail. */
@@ -172,6 +166,7 @@ final class OperationChanges {
     boolean isStanding =
         shift.type == Type.DIFFERS
             || (shift.type == Type.FAILING
+                && shift.stretch.from() == window.first
                 && 4 * window.before(shift.series.failed) > window.before(shift.series.spans));
     return isStanding ? Fact.STANDING : shift.isDrop() ? Math.max(own, begin - window.step) : own;
   }
@@ -186,8 +181,9 @@ final class OperationChanges {
             + figures(shift)
             + reason.text()
             + (contrast.isEmpty() ? "" : ", with " + contrast)
-            + names(". The same: ", same.subList(1, same.size()), shift)
-            + names(isRate ? ", and below it " : ". Also in its callers: ", followers, shift);
+            + names(". Likewise: ", same.subList(1, same.size()), shift)
+            + names(
+                isRate ? ", with its child spans " : ". Also in its callers: ", followers, shift);
     Set<Node> named = new HashSet<>();
     for (Shift each : same) {
       for (Node node : each.nodes) {

@@ -10,9 +10,11 @@ import io.meshspan.store.model.Status;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 final class OperationScan {
   /** Each takes about 4 KB. */
   private static final int MAX_SERIES = 10_000;
+
+  /** The baseline is read first, and must leave room for what is new. */
+  private static final int MAX_BASELINE_SERIES = 8_000;
 
   private static final int FIRST_HTTP_ERROR = 400;
 
@@ -38,6 +43,9 @@ final class OperationScan {
   private final Map<Operation.Key, Operation> operations = new LinkedHashMap<>();
   private final Map<String, Long> typedSpans = new HashMap<>();
   private int seriesCount;
+
+  /** These lack a part of their baseline, so a further series of them would look new. */
+  private final Set<String> refused = new HashSet<>();
 
   OperationScan(ChangeScan scan) {
     this.scan = scan;
@@ -73,7 +81,13 @@ final class OperationScan {
                   typedSpans.merge(series.name(), spans.count(), Long::sum);
                 }
                 settings.addVersion(node, series.resource(), at);
-                Place place = add(node, series.name(), series.kind(), fields);
+                Place place =
+                    add(
+                        node,
+                        series.name(),
+                        series.kind(),
+                        fields,
+                        step < window.first ? MAX_BASELINE_SERIES : MAX_SERIES);
                 if (place != null) {
                   place
                       .operation()
@@ -98,18 +112,22 @@ final class OperationScan {
   }
 
   /** Returns null for a status, and if there are too many operations. */
-  private Place add(Node node, String name, SpanKind kind, SpanFields fields) {
+  private Place add(Node node, String name, SpanKind kind, SpanFields fields, int limit) {
     Place known = find(node, name, kind, fields);
-    if (known != null
-        || scan.declarations.isStatus(name)
-        || !scan.hasRoom(seriesCount++, MAX_SERIES, "operations")) {
+    if (known != null || scan.declarations.isStatus(name) || refused.contains(name)) {
       return known;
+    } else if (!scan.hasRoom(seriesCount, limit, "operations")) {
+      if (refused.size() < MAX_SERIES) {
+        refused.add(name);
+      }
+      return null;
     }
     Operation operation =
         operations.computeIfAbsent(
             keyOf(node, name, kind, fields), key -> new Operation(key, window.steps));
     Operation.Series series = new Operation.Series(window.steps);
     operation.nodes.put(node, series);
+    seriesCount++;
     return new Place(operation, node, series);
   }
 

@@ -144,7 +144,7 @@ final class ProcessChanges {
             .summaryStatistics();
     inRange.forEach(each -> node.absences.add(new TimeRange(each.at(), each.at() + length(each))));
     String text =
-        longest.sentence().replaceFirst("^Pause of", "no thread ran for").replaceFirst("\\.$", "")
+        longest.sentence().replaceFirst("^Pause", "whole-process pause").replaceFirst("\\.$", "")
             + (inRange.size() == 1
                 ? ""
                 : "; " + inRange.size() + " pauses took " + Words.duration(total));
@@ -164,7 +164,7 @@ final class ProcessChanges {
   }
 
   private void reportSilence(Node node) {
-    Optional<Stretch> gap = Stretch.gap(window, node.spans, SILENCE_FACTOR);
+    Optional<Stretch> gap = Stretch.gap(window, node.spans, SILENCE_FACTOR, window.settled);
     if (gap.isEmpty()) {
       return;
     }

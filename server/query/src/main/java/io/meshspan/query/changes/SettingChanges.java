@@ -18,12 +18,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Finds the settings and versions that have changed, or that differ from those of peers. */
 final class SettingChanges {
-  private static final int MAX_VALUES = 1_000_000;
+  private static final int MAX_VALUES = 300_000;
   private static final int MAX_LISTENERS = 10_000;
   private static final String HIDDEN = "a hidden value";
   private static final String LIBRARY = "library ";
@@ -39,8 +41,6 @@ final class SettingChanges {
   private record Sent(
       Node node, String launch, boolean isYoung, SettingsReport report, TraceId trace) {}
 
-  private record Version(Node node, String value) {}
-
   private record Listening(Node node, List<String> addresses) {}
 
   private record History(String name, Sent first, List<String> values) {}
@@ -53,8 +53,9 @@ final class SettingChanges {
   /** The start of the latest process that had each set of addresses. */
   private final Map<Listening, Long> listeners = new HashMap<>();
 
-  /** The first span of each version of a node. */
-  private final Map<Version, Long> versions = new HashMap<>();
+  /** For each service and version, the times of each node's spans. */
+  private final Map<List<Object>, Map<String, Map<Node, LongSummaryStatistics>>> versions =
+      new HashMap<>();
 
   SettingChanges(ChangeScan scan) {
     this.scan = scan;
@@ -114,11 +115,19 @@ final class SettingChanges {
   }
 
   void addVersion(Node node, Resource resource, long at) {
-    resource.text(VERSION).ifPresent(it -> versions.merge(new Version(node, it), at, Math::min));
+    resource
+        .text(VERSION)
+        .ifPresent(
+            it ->
+                versions
+                    .computeIfAbsent(groupOf(node), any -> new TreeMap<>())
+                    .computeIfAbsent(it, any -> new HashMap<>())
+                    .computeIfAbsent(node, any -> new LongSummaryStatistics())
+                    .accept(at));
   }
 
   void report() {
-    reportVersions();
+    versions.values().forEach(this::reportVersions);
     reportListeners();
     reports.sort(Comparator.comparingLong(each -> each.report().at()));
     Map<Node, NodeSettings> nodes = new LinkedHashMap<>();
@@ -128,7 +137,7 @@ final class SettingChanges {
       Node earlier = each.launch().isEmpty() ? null : launched.put(each.launch(), each.node());
       if (earlier != null
           && !nodes.containsKey(each.node())
-          && earlier.isAbsentAt(each.report().at(), 0)) {
+          && earlier.lastBefore(scan.window.steps) < each.report().at()) {
         nodes.put(each.node(), nodes.remove(earlier));
       }
       for (SettingChange change :
@@ -191,34 +200,46 @@ final class SettingChanges {
     return NodeSettings.isShown(value) ? value : value.isEmpty() ? "not set" : HIDDEN;
   }
 
-  private void reportVersions() {
-    Map<List<Object>, List<String>> known = new HashMap<>();
-    Map<List<Object>, Long> since = new HashMap<>();
-    for (Map.Entry<Version, Long> each :
-        versions.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
-      Version version = each.getKey();
-      List<String> all = known.computeIfAbsent(groupOf(version.node()), any -> new ArrayList<>());
-      if (!all.contains(version.value())) {
-        all.add(version.value());
-        since.put(List.of(groupOf(version.node()), version.value()), each.getValue());
-      }
-      int index = all.indexOf(version.value());
-      long at = since.get(List.of(groupOf(version.node()), version.value()));
-      if (index > 0) {
-        boolean isNew = at > scan.window.from + 2 * Launch.STARTING;
+  private void reportVersions(Map<String, Map<Node, LongSummaryStatistics>> nodes) {
+    Map<String, LongSummaryStatistics> times = new HashMap<>();
+    nodes.forEach(
+        (version, own) ->
+            own.values()
+                .forEach(
+                    times.computeIfAbsent(version, any -> new LongSummaryStatistics())::combine));
+    List<String> all =
+        nodes.keySet().stream()
+            .sorted(Comparator.comparingLong(it -> times.get(it).getMin()))
+            .toList();
+    List<String> current =
+        all.stream()
+            .filter(it -> scan.window.until(times.get(it).getMax(), FORMING).isEmpty())
+            .toList();
+    String usual =
+        current.stream().max(Comparator.comparingInt(it -> nodes.get(it).size())).orElse("");
+    for (int i = 0; i < all.size(); i++) {
+      String version = all.get(i);
+      if (i > 0 && times.get(version).getMin() > scan.window.from + 2 * Launch.STARTING) {
+        String before = all.get(i - 1);
+        boolean isUndone =
+            times.get(before).getMax() - times.get(version).getMax()
+                > Window.MIN_DATA + scan.window.step;
         String text =
             CodeNames.line(
-                isNew
-                    ? VERSION + ": " + all.get(index - 1) + " → " + version.value()
-                    : VERSION + " is " + version.value() + ", but " + all.get(0) + " on peers",
-                200);
-        scan.add(
-                isNew ? Type.SETTING : Type.DIFFERS,
-                text,
-                version.node(),
-                isNew ? each.getValue() : Fact.STANDING,
-                text)
-            .weight(2);
+                VERSION + ": " + before + " → " + version + (isUndone ? " → " + before : ""), 200);
+        nodes
+            .get(version)
+            .forEach(
+                (node, own) -> scan.add(Type.SETTING, text, node, own.getMin(), text).weight(2));
+      } else if (current.contains(version)
+          && !version.equals(usual)
+          && times.get(usual).getMin() <= scan.window.from + 2 * Launch.STARTING) {
+        String text =
+            CodeNames.line(VERSION + " is " + version + ", but " + usual + " on peers", 200);
+        nodes
+            .get(version)
+            .keySet()
+            .forEach(node -> scan.add(Type.DIFFERS, text, node, Fact.STANDING, text).weight(2));
       }
     }
   }

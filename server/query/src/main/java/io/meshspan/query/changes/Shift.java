@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.changes.Change.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,6 +81,7 @@ final class Shift {
               (overall.isPresent() || operation.nodes.size() == 1
                       ? overall.filter(it -> takesPart(type, own, all, it, window))
                       : find(type, own, all, window))
+                  .filter(it -> !isDrop(type) || !isAway(node, it, window))
                   .ifPresent(it -> found.put(node, it)));
       found.values().stream()
           .reduce(Stretch::union)
@@ -91,9 +93,19 @@ final class Shift {
     return shifts;
   }
 
+  /** A node that does not run has a line of its own, and none for its rates. */
+  private static boolean isAway(Node node, Stretch stretch, Window window) {
+    return node.isAbsentAt(window.timeOf(stretch.from() + 1), Launch.STARTING / 2)
+        || node.isAbsentAt(window.timeOf((stretch.from() + stretch.to()) / 2), 0);
+  }
+
   private static Optional<Stretch> find(
       Type type, Operation.Series own, Operation.Series all, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
+    // A span arrives after its end, so the last steps lack the long ones.
+    double longest = all.quantile(Operation.SLOW_QUANTILE);
+    int settled =
+        window.settled - (Double.isFinite(longest) ? (int) (longest / (double) window.step) : 0);
     return switch (type) {
       case FAILING -> failing(own, window.before(own.spans) > 0 ? own : all, range, window);
       case SLOWER ->
@@ -106,8 +118,8 @@ final class Shift {
               .filter(it -> window.before(all.spans) == 0 && own.equals(all))
               .filter(
                   it -> it.sum(own.spans) >= MIN_NEW_SPANS || it.sum(own.seconds) >= MIN_SECONDS);
-      case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR);
-      default -> rate(own.spans, type == Type.MORE ? MORE_FACTOR : FEWER_FACTOR, window);
+      case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR, settled);
+      default -> rate(own.spans, type == Type.MORE ? MORE_FACTOR : FEWER_FACTOR, window, settled);
     };
   }
 
@@ -148,7 +160,7 @@ final class Shift {
         .reduce(Stretch::union);
   }
 
-  private static Optional<Stretch> rate(float[] counts, double factor, Window window) {
+  private static Optional<Stretch> rate(float[] counts, double factor, Window window, int settled) {
     double[] before = sinceFirst(counts, window);
     double mean = Arrays.stream(before).average().orElse(0);
     if (mean == 0 || window.seconds(before.length) < MIN_SECONDS) {
@@ -159,7 +171,7 @@ final class Shift {
         Arrays.stream(before).map(it -> (it - mean) * (it - mean) / mean).average().orElseThrow();
     double uncertainty = 1 + 2 / Math.sqrt(mean * before.length);
     return Stretch.shifted(
-            new Stretch(window.first, window.settled),
+            new Stretch(window.first, settled),
             counts,
             i -> factor > 1 ? mean * uncertainty : mean / uncertainty,
             factor,
@@ -176,12 +188,12 @@ final class Shift {
   private static boolean takesPart(
       Type type, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
     double share = stretch.sum(own.spans) / stretch.sum(all.spans);
+    double expected = usualRate(own, window) * window.seconds(stretch.length());
     return switch (type) {
       case FAILING -> 3 * stretch.sum(own.failed) > share * stretch.sum(all.failed);
       case SLOWER -> 3 * stretch.sum(own.slow) > share * stretch.sum(all.slow);
-      case NEW, MORE ->
-          stretch.sum(own.spans) > 1.5 * usualRate(own, window) * window.seconds(stretch.length());
-      default -> window.before(own.spans) > 0;
+      case NEW, MORE -> stretch.sum(own.spans) > 1.5 * expected;
+      default -> 1.5 * stretch.sum(own.spans) < expected;
     };
   }
 
@@ -227,6 +239,10 @@ final class Shift {
   }
 
   boolean isDrop() {
+    return isDrop(type);
+  }
+
+  private static boolean isDrop(Type type) {
     return type == Type.STOPPED || type == Type.FEWER;
   }
 }

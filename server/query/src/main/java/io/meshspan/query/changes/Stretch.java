@@ -44,8 +44,11 @@ record Stretch(int from, int to) {
     return best;
   }
 
-  /** Finds the longest gap in the range, if it is {@code factor} times that of the baseline. */
-  static Optional<Stretch> gap(Window window, float[] counts, int factor) {
+  /**
+   * Finds the longest gap before {@code settled}, if it is {@code factor} times that of the
+   * baseline.
+   */
+  static Optional<Stretch> gap(Window window, float[] counts, int factor, int settled) {
     int usual = 0;
     int events = 0;
     int seen = 0;
@@ -69,7 +72,7 @@ record Stretch(int from, int to) {
       return Optional.empty();
     }
     Stretch longest = new Stretch(0, 0);
-    for (int i = window.first; i < window.settled; i++) {
+    for (int i = window.first; i < settled; i++) {
       if (counts[i] > 0) {
         from = i + 1;
       } else if (i + 1 - from > longest.length()) {

@@ -118,14 +118,15 @@ public final class NodeMessages {
             && report.series().since() >= Math.max(startedAt, range.startEpochNanos());
   }
 
-  /** New and returned messages first, then by level, then the most recent. */
+  /** New and returned messages first, then by level, then the most recent. Rare INFO is last. */
   List<Message> sorted(QueryService queries) {
     List<String> levels =
         List.of(EnumValues.RUNTIME_MESSAGE_LEVEL_WARN, EnumValues.RUNTIME_MESSAGE_LEVEL_ERROR);
     List<Sum> sorted =
         sums.values().stream()
             .sorted(
-                Comparator.comparing((Sum each) -> noveltyOf(each) == Novelty.NEW)
+                Comparator.comparing((Sum each) -> !each.latest.report().isRareInformation())
+                    .thenComparing(each -> noveltyOf(each) == Novelty.NEW)
                     .thenComparing(each -> noveltyOf(each) == Novelty.RETURNED)
                     .thenComparingInt(each -> levels.indexOf(each.latest.report().level()))
                     .thenComparingLong(each -> each.latest.report().lastAt())

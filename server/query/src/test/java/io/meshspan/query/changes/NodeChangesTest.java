@@ -3,6 +3,7 @@ package io.meshspan.query.changes;
 import static io.meshspan.query.changes.Script.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -102,7 +103,7 @@ final class NodeChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:30.0 busy kv b: thread apply works, but has not been idle for 60 s. It was last seen blocked on network I/O in Feed.fetch");
+            "08:05:30.0 busy kv b: thread apply has been busy for 60 s, and was last seen blocked on network I/O in Feed.fetch");
   }
 
   @Test
@@ -134,6 +135,29 @@ final class NodeChangesTest {
         .containsExactly(
             "08:05:29.0 setting kv: listening addresses: 10.0.0.4:7000 → 127.0.0.1:7000; -Xmx: 2g → 64m; library netty: 4.1.9 → 4.2.1; service.version: 3.0 → 3.1",
             "08:05:29.0 started kv: started after a crash or kill: the previous process reported no exit");
+  }
+
+  @Test
+  void aRollbackShowsBothSteps() {
+    every(
+        1,
+        second ->
+            script.span(
+                second,
+                "kv a service.version=" + (second >= 310 && second < 350 ? "v2" : "v1"),
+                "GET /",
+                ""));
+
+    assertThat(script.lines())
+        .containsExactly("08:05:10.0 setting kv: service.version: v1 → v2 → v1");
+  }
+
+  @Test
+  void aCanaryDiffersFromTheMajority() {
+    run("kv a service.version=v0", "kv b service.version=v1", "kv c service.version=v1");
+
+    assertThat(script.lines())
+        .containsExactly("throughout differs kv a: service.version is v0, but v1 on peers");
   }
 
   @Test
@@ -223,6 +247,16 @@ final class NodeChangesTest {
   @Test
   void anEmptyStoreIsNotCalledUnchanged() {
     assertThat(script.text()).contains("No spans are stored").doesNotContain("Nothing has changed");
+  }
+
+  @Test
+  void aReportThatRunsOutOfTimeSaysSoAndInventsNothing() {
+    run("kv a");
+    script.scanTime = Duration.ZERO;
+
+    assertThat(script.text())
+        .contains("The time limit was reached")
+        .doesNotContain("No spans", "silent");
   }
 
   @Test

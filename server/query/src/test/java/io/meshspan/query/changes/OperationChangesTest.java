@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class OperationChangesTest {
@@ -97,7 +98,7 @@ final class OperationChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:27.0 stopped shop: Feed.refresh: 0.33/s → 0/s, and below it UPDATE prices");
+            "08:05:27.0 stopped shop: Feed.refresh: 0.33/s → 0/s, with its child spans UPDATE prices");
   }
 
   @Test
@@ -178,6 +179,100 @@ final class OperationChangesTest {
     assertThat(script.report().withoutLogTexts().text(ZoneOffset.UTC))
         .contains("WARN in GET /")
         .doesNotContain("Ada");
+  }
+
+  @Test
+  void spansThatHaveNotEndedYetAreNoStop() {
+    for (int second = 0; second + 30 < Script.END; second++) {
+      script.span(++trace, second, 30, "shop a", "export");
+      script.span(second * 1.08, "shop a", "GET /", "");
+    }
+
+    assertThat(script.lines()).isEmpty();
+  }
+
+  @Test
+  void onlyTheNodeWhoseRateFellIsNamed() {
+    every(1, second -> script.span(second, "shop b", "GET /", ""));
+    every(1, second -> script.span(second, "shop a", "GET /", ""));
+    for (int i = 0; i < 6_600; i++) {
+      script.span(i / 20.0, "shop a", "GET /", "");
+    }
+
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .contains("fewer shop a: GET /: 21/s → 1/s");
+  }
+
+  @Test
+  void replicasThatAreReplacedHaveNotStopped() {
+    every(
+        0.5,
+        second -> {
+          for (int i = 0; i < 3; i++) {
+            script.span(second, "shop " + (second < 310 + 25 * i ? "old" : "new") + i, "GET /", "");
+          }
+        });
+
+    assertThat(script.report().changes())
+        .map(Change::type)
+        .doesNotContain(Change.Type.STOPPED, Change.Type.FEWER);
+  }
+
+  @Test
+  void failuresThatBecomeMoreFrequentHaveAnOnset() {
+    every(
+        0.25,
+        second ->
+            script
+                .span(second, "web a", "GET /", "")
+                .status(second >= 330 || second % 2.5 < 0.6 ? FAILED : Status.UNSET));
+
+    assertThat(script.lines()).singleElement().asString().startsWith("08:05:30.0 failing");
+  }
+
+  @Test
+  void aNewErrorIsFoundAmongRoutineWarnings() {
+    every(
+        0.1,
+        second -> {
+          String severity = second > 350 && second < 350.35 ? "=ERROR" : "=WARN";
+          script
+              .span(second, "web a", "GET /", "")
+              .events(
+                  List.of(
+                      new Event(
+                          "log", nanos(second), attributes(LogSpans.SEVERITY + severity), 0)));
+        });
+
+    assertThat(script.lines()).singleElement().asString().contains("ERROR in GET /, 3 times");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          user.email                        | ada@example.com              | …
+          http.request.header.authorization | Bearer ada                   | …
+          db.query.text                     | SELECT * FROM t WHERE n='ada' | SELECT * FROM t WHERE n=?
+          url.full                          | http://ada:pw@shop/cart?ada  | /cart
+          """)
+  void personalValuesAreLeftOut(String key, String value, String shown) {
+    every(
+        1,
+        second ->
+            script
+                .span(second, "web a", "GET /", key + "=" + (second < 330 ? "other" : value))
+                .status(second < 330 ? Status.UNSET : FAILED));
+
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .contains(key + "=" + shown)
+        .doesNotContain("ada");
   }
 
   @Test

@@ -28,6 +28,8 @@ final class Script {
   static final int START = 300;
   static final int END = 400;
 
+  Duration scanTime = Duration.ofHours(1);
+
   private final List<SpanBuilder> spans = new ArrayList<>();
 
   /** Repeats an action from second 0 to the end. */
@@ -88,7 +90,7 @@ final class Script {
     try (SpanStore store = new MemoryStore(new StoreLimits(1_000_000, 100_000, 1 << 30))) {
       List<Span> all = spans.stream().map(SpanBuilder::build).toList();
       var unused = store.append(all);
-      QueryService queries = QueryService.of(store).withScanTime(Duration.ofHours(1));
+      QueryService queries = QueryService.of(store).withScanTime(scanTime);
       queries.nodes().observe(all);
       TimeRange range = new TimeRange(nanos(START), nanos(END));
       return ChangeReport.of(queries, new ChangeQuery(range, service, incidents));

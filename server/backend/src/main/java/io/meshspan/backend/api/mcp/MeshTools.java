@@ -55,7 +55,7 @@ final class MeshTools {
     return List.of(
         new Tool(
             "findings",
-            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, impact, earlier changes, and spans as evidence. Also says what was not watched. Then call changes, which explains an incident, and finds what no rule has.",
+            "Start here. What is or was wrong, where and since when: incidents with their cause, consequences, impact, earlier changes, and spans as evidence. Also says what was not watched. Then call changes, which explains an incident, and finds faults that no rule detects.",
             Tool.withRange(
                 MeshArgument.PARAMETER,
                 Tool.Parameter.optional(
@@ -102,7 +102,7 @@ final class MeshTools {
           id -> "",
           any -> Optional.empty());
       answer.note(
-          "timeline and changes do not know the incident numbers of a replay. Give changes its time.");
+          "timeline and changes do not know the incident numbers of a replay. Call changes with start and end.");
     } else {
       List<Finding> findings = live.findings();
       text.write(

@@ -2,8 +2,8 @@
 import {LitElement, css, html, svg} from 'lit';
 import {nodePath} from '../model/meshes.js';
 import {tracePath} from '../model/route.js';
-import {clock, duration, shortTime} from '../model/time.js';
-import {base, send} from '../parts/base.js';
+import {duration, shortTime} from '../model/time.js';
+import {base} from '../parts/base.js';
 import '../parts/copy-button.js';
 
 /**
@@ -16,7 +16,7 @@ import '../parts/copy-button.js';
 const HARM = ['failing', 'exited', 'silent', 'blocked', 'hanging'];
 const MOST_NODES = 8;
 
-/** The lines of a change report. Each opens to its example, and then sends `inspect`. */
+/** The lines of a change report. Each opens to its example. */
 class ChangeReport extends LitElement {
   static properties = {report: {}};
   static styles = [
@@ -112,12 +112,12 @@ class ChangeReport extends LitElement {
   line({atUnixNano, untilUnixNano, type, nodes, where, text, logText, chart, traceId, stack}) {
     const {fromUnixNano: from, endUnixNano: to, mesh = ''} = this.report;
     return html`<details>
-      <summary @click=${() => send(this, 'inspect')}>
+      <summary>
         <span>
           <span class="pill ${HARM.includes(type) ? 'warn' : ''}">${type}</span>
           <span class="muted"
-            >${atUnixNano ? clock(BigInt(atUnixNano)) : 'throughout'}${untilUnixNano
-              ? ` to ${clock(BigInt(untilUnixNano))}`
+            >${atUnixNano ? shortTime(BigInt(atUnixNano)) : 'throughout'}${untilUnixNano
+              ? ` to ${shortTime(BigInt(untilUnixNano))}`
               : ''}</span
           >
           <strong><bdi>${where}</bdi></strong>

@@ -75,8 +75,7 @@ class ChangesView extends LitElement {
       ${invalidFilters(timeProblems(this.state), write) ??
       this.report.render(
         'Comparing with the time before',
-        report =>
-          html`<change-report class="panel" .report=${report} @inspect=${() => this.report.pause()}></change-report>`,
+        report => html`<change-report class="panel" .report=${report}></change-report>`,
       )}
     </div>`;
   }

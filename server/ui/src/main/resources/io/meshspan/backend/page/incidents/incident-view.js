@@ -66,7 +66,10 @@ class IncidentView extends LitElement {
     this.changes = new Loader(
       this,
       signal => ask(`/api/meshspan/changes?incident=${this.incident?.cause.incident}`, signal),
-      () => Boolean(this.incident) && Date.now() - Number(this.changes.value?.endUnixNano) / 1e6 < AFTER_MILLIS,
+      () => {
+        const until = this.incident?.cause.incidentUntil;
+        return Boolean(this.incident) && (!until || Date.now() - Date.parse(until) < AFTER_MILLIS);
+      },
     );
     this.actions = new Actions(this, () => this.incidents.run());
   }
@@ -171,7 +174,11 @@ class IncidentView extends LitElement {
     return html`${incident.isOpen && isOutOfDate(coverage) ? notWatched(coverage) : ''}
       <div class="columns">
         <div>
-          ${answerPanel(incident, this.charts.value?.impact?.text, fullView)} ${this.changesPanel()}
+          ${answerPanel(incident, this.charts.value?.impact?.text, fullView)}
+          ${this.changes.render(
+            'Loading the changes',
+            report => html`<change-report class="panel answer" .report=${report}></change-report>`,
+          )}
           ${silenceList(own, kinds, ({id}) => this.actions.removeSilence(id))}
           ${findingsPanel('Consequences', incident.consequences)} ${findingsPanel('Earlier', incident.earlier)}
           ${detailsPanel(incident.cause, registry)}
@@ -185,19 +192,6 @@ class IncidentView extends LitElement {
             : ''}
         </div>
       </div>`;
-  }
-
-  changesPanel() {
-    const {value, error} = this.changes;
-    return value
-      ? html`<change-report
-          class="panel answer"
-          .report=${value}
-          @inspect=${() => this.changes.pause()}
-        ></change-report>`
-      : html`<p class="panel answer muted" role="status">
-          ${error ? `No changes. ${error.title}: ${error.message}` : 'Loading the changes'}
-        </p>`;
   }
 
   chartPanels() {
