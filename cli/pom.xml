@@ -108,6 +108,16 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Protocols and forms that neither Armeria nor our code refers to. -->
+                  <artifact>io.netty:*</artifact>
+                  <excludes>
+                    <exclude>io/netty/handler/codec/http/multipart/**</exclude>
+                    <exclude>io/netty/handler/codec/rtsp/**</exclude>
+                    <exclude>io/netty/handler/codec/socks/**</exclude>
+                    <exclude>io/netty/handler/codec/spdy/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- The receivers decompress three of its formats. -->
                   <artifact>io.airlift:aircompressor</artifact>
                   <excludes>

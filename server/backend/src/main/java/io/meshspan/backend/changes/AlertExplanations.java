@@ -125,7 +125,7 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
     if (!news.isEmpty()) {
       prepare(Set.copyOf(news)); // the model has seen later lines than the first alert
     }
-    for (long each : late) {
+    for (long each : List.copyOf(late)) {
       if (late.remove(each) && !lines.getOrDefault(each, List.of()).isEmpty()) {
         news.add(each);
       }

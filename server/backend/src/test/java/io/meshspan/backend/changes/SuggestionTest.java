@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.query.changes.Change;
 import io.meshspan.query.changes.ChangeReport;
+import io.meshspan.query.changes.ChangeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -29,7 +30,7 @@ final class SuggestionTest {
         number,
         Optional.of(0L),
         Optional.empty(),
-        Change.Type.SETTING,
+        ChangeType.SETTING,
         List.of("kv"),
         "kv",
         text,

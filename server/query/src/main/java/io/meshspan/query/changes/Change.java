@@ -26,7 +26,7 @@ public record Change(
     int number,
     @Json.UnixNano Optional<Long> at,
     @Json.UnixNano Optional<Long> until,
-    Type type,
+    ChangeType type,
     List<String> nodes,
     String where,
     String text,
@@ -34,34 +34,6 @@ public record Change(
     Chart chart,
     Optional<TraceId> trace,
     @Json.OmitUnknown String stack) {
-
-  /** What has changed. Of two lines with the same onset, the earlier type comes first. */
-  public enum Type {
-    SETTING,
-    EXITED,
-    SILENT,
-    STARTED,
-    PAUSED,
-    RESOURCE,
-    NETWORK,
-    BLOCKED,
-    BUSY,
-    HANGING,
-    LOGGED,
-    STATE,
-    COUNTER,
-    NEW,
-    FAILING,
-    SLOWER,
-    MORE,
-    STOPPED,
-    FEWER,
-    DIFFERS;
-
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
 
   /**
    * A measure in each step of the report, from the start of its baseline.

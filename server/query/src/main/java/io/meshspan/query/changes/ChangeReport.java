@@ -4,7 +4,6 @@ import io.meshspan.model.Json;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.protocols.ReportScan;
 import io.meshspan.query.runtime.RuntimeScan;
@@ -63,8 +62,9 @@ public record ChangeReport(
   private static final int MAX_NODES = 12;
 
   /** Spans that were not read in time would cause these. */
-  private static final Set<Type> OF_ABSENCE =
-      Set.of(Type.SILENT, Type.NEW, Type.MORE, Type.STOPPED, Type.FEWER);
+  private static final Set<ChangeType> OF_ABSENCE =
+      Set.of(
+          ChangeType.SILENT, ChangeType.NEW, ChangeType.MORE, ChangeType.STOPPED, ChangeType.FEWER);
 
   private static final ReportScan.Selection REPORTS =
       ReportScan.Selection.of(
@@ -157,12 +157,12 @@ public record ChangeReport(
    * Removes the latest lines of the types that take the most room, until the rest fits. Returns how
    * many it removed of each type.
    */
-  private static Map<Type, Integer> shorten(List<Change> lines) {
-    Map<Type, Integer> sizes = new EnumMap<>(Type.class);
-    Map<Type, Integer> removed = new EnumMap<>(Type.class);
+  private static Map<ChangeType, Integer> shorten(List<Change> lines) {
+    Map<ChangeType, Integer> sizes = new EnumMap<>(ChangeType.class);
+    Map<ChangeType, Integer> removed = new EnumMap<>(ChangeType.class);
     lines.forEach(each -> sizes.merge(each.type(), each.size(), Integer::sum));
     while (sizes.values().stream().mapToInt(each -> each).sum() > MAX_CHARACTERS - RESERVED) {
-      Type largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+      ChangeType largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
       int last = lines.size() - 1;
       while (lines.get(last).type() != largest) {
         last--;
@@ -173,11 +173,12 @@ public record ChangeReport(
     return removed;
   }
 
-  private static List<String> summaryOf(ChangeScan scan, Map<Type, Integer> removed) {
+  private static List<String> summaryOf(ChangeScan scan, Map<ChangeType, Integer> removed) {
     if (scan.nodes().isEmpty() && scan.hasTime()) {
       return List.of("No spans are stored for this time.");
     }
-    Set<Type> changed = scan.facts.stream().map(each -> each.type).collect(Collectors.toSet());
+    Set<ChangeType> changed =
+        scan.facts.stream().map(each -> each.type).collect(Collectors.toSet());
     List<String> unchanged = new ArrayList<>();
     List<String> unobserved = new ArrayList<>();
     for (Source each : Source.values()) {

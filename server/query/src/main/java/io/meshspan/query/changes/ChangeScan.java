@@ -2,7 +2,6 @@ package io.meshspan.query.changes;
 
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.store.SpanCursor;
@@ -62,18 +61,18 @@ final class ChangeScan {
     OPERATIONS("operations"),
     STATES("protocol states"),
     MESSAGES("log messages"),
-    THREADS("threads", Type.BLOCKED, Type.BUSY),
-    RESOURCES("resources", Type.RESOURCE),
-    COUNTERS("counters", Type.COUNTER),
-    SETTINGS("settings", Type.SETTING);
+    THREADS("threads", ChangeType.BLOCKED, ChangeType.BUSY),
+    RESOURCES("resources", ChangeType.RESOURCE),
+    COUNTERS("counters", ChangeType.COUNTER),
+    SETTINGS("settings", ChangeType.SETTING);
 
     final String label;
 
     /** The types of its lines; none if it counts its unchanged subjects instead. */
     @SuppressWarnings("ImmutableEnumChecker")
-    final List<Type> types;
+    final List<ChangeType> types;
 
-    Source(String label, Type... types) {
+    Source(String label, ChangeType... types) {
       this.label = label;
       this.types = List.of(types);
     }
@@ -172,7 +171,7 @@ final class ChangeScan {
   }
 
   /** Adds a fact, and returns it for its details. */
-  Fact add(Type type, Object key, Node node, long at, String text) {
+  Fact add(ChangeType type, Object key, Node node, long at, String text) {
     Fact fact = new Fact(type, key, node, at, text);
     if (hasRoom(facts.size(), MAX_FACTS, "changes")) {
       facts.add(fact);

@@ -146,7 +146,8 @@ final class Declarations {
               .toList();
       if (values.isEmpty() || (key.isSubject() && isTyped(name))) {
         continue;
-      } else if (key.isNumber() && !key.type().endsWith("[]")) {
+      }
+      if (key.isNumber() && !key.type().endsWith("[]")) {
         DoubleSummaryStatistics range =
             values.stream().mapToDouble(Declarations::numberOf).summaryStatistics();
         String lowest = values.size() > 1 ? key.amount(range.getMin()) + " to " : "";

@@ -8,7 +8,6 @@ import io.meshspan.model.runtime.CounterReport;
 import io.meshspan.model.runtime.ShortageReport;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.model.runtime.StallReport;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.runtime.RuntimeScan;
 import io.meshspan.store.SpanCursor;
@@ -44,9 +43,9 @@ final class EpisodeChanges {
    * @param isSevere whether it is listed even if it began long ago
    */
   private record Reading(
-      Type type, String key, long since, double value, String measure, boolean isSevere) {}
+      ChangeType type, String key, long since, double value, String measure, boolean isSevere) {}
 
-  private record Key(Type type, String key, Node node) {}
+  private record Key(ChangeType type, String key, Node node) {}
 
   private static final class Episode {
     final Map<Integer, Double> values = new HashMap<>();
@@ -86,7 +85,7 @@ final class EpisodeChanges {
         node,
         span,
         new Reading(
-            Type.BLOCKED,
+            ChangeType.BLOCKED,
             stall.place(),
             stall.since(),
             (double) stall.threads(),
@@ -116,7 +115,12 @@ final class EpisodeChanges {
         node,
         span,
         new Reading(
-            Type.BUSY, Words.masked(thread), busy.since(), nanos / 1e9, "seconds busy", false),
+            ChangeType.BUSY,
+            Words.masked(thread),
+            busy.since(),
+            nanos / 1e9,
+            "seconds busy",
+            false),
         () ->
             "thread %s has been busy for %s, and was last seen %s%s"
                 .formatted(
@@ -133,7 +137,8 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(Type.RESOURCE, lack.id(), lack.since(), lack.value(), lack.title(), isSevere),
+        new Reading(
+            ChangeType.RESOURCE, lack.id(), lack.since(), lack.value(), lack.title(), isSevere),
         () -> lack.words().replaceFirst("\\.$", ""),
         "");
   }
@@ -155,7 +160,7 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(Type.NETWORK, text, since, count, "connections", false),
+        new Reading(ChangeType.NETWORK, text, since, count, "connections", false),
         () -> text,
         "");
   }
@@ -171,7 +176,7 @@ final class EpisodeChanges {
           node,
           span,
           new Reading(
-              Type.COUNTER,
+              ChangeType.COUNTER,
               counter.title(),
               counter.since(),
               counter.value(),
@@ -188,7 +193,8 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(Type.HANGING, name, span.startEpochNanos() - age, age / 1e9, "seconds", false),
+        new Reading(
+            ChangeType.HANGING, name, span.startEpochNanos() - age, age / 1e9, "seconds", false),
         () -> name + " is unfinished after " + Words.duration(age),
         "");
   }
@@ -253,7 +259,7 @@ final class EpisodeChanges {
   private void addActivities() {
     List<Episode> unfinished =
         episodes.values().stream()
-            .filter(each -> each.peak.type() == Type.HANGING)
+            .filter(each -> each.peak.type() == ChangeType.HANGING)
             .sorted(Comparator.comparingLong(each -> each.since))
             .limit(MAX_UNFINISHED)
             .toList();

@@ -3,7 +3,6 @@ package io.meshspan.query.changes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.runtime.CodeNames;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.heatmap.TopTraces;
 import io.meshspan.query.runtime.RuntimeScan;
 import io.meshspan.store.SpanPredicate;
@@ -187,7 +186,7 @@ final class EventChanges {
     Set<Node> nodes = new HashSet<>();
     for (Seen each : all) {
       if (nodes.add(each.node())) {
-        scan.add(isTyped ? Type.STATE : Type.LOGGED, key, each.node(), each.at(), text)
+        scan.add(isTyped ? ChangeType.STATE : ChangeType.LOGGED, key, each.node(), each.at(), text)
                 .example(each.trace(), each.stack())
                 .weight(1)
                 .logText =

@@ -2,7 +2,6 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.analysis.SelfTime;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.OperationScan.Place;
 import io.meshspan.query.heatmap.TopTraces;
 import io.meshspan.query.traceql.evaluate.TraceTree;
@@ -188,14 +187,14 @@ final class Examples {
   private static Optional<Shift> originOf(
       Shift shift, int span, TraceTree tree, List<List<Shift>> shiftsOfSpans) {
     Map<Shift, Long> nanos = new LinkedHashMap<>();
-    if (shift.type != Type.FAILING && shift.type != Type.SLOWER) {
+    if (shift.type != ChangeType.FAILING && shift.type != ChangeType.SLOWER) {
       for (int i = tree.parent(span); i != TraceTree.NONE; i = tree.parent(i)) {
         shiftsOfSpans.get(i).stream()
             .filter(
                 it ->
                     it.isDrop() == shift.isDrop()
-                        && it.type != Type.FAILING
-                        && it.type != Type.SLOWER)
+                        && it.type != ChangeType.FAILING
+                        && it.type != ChangeType.SLOWER)
             .forEach(it -> nanos.put(it, 0L));
       }
       return nanos.keySet().stream().filter(it -> !it.equals(shift)).findFirst();
@@ -206,7 +205,8 @@ final class Examples {
       if (tree.parent(i) != TraceTree.NONE && below.get(tree.parent(i))) {
         below.set(i);
         for (Shift each : shiftsOfSpans.get(i)) {
-          if (!each.equals(shift) && (each.type == Type.FAILING || each.type == Type.SLOWER)) {
+          if (!each.equals(shift)
+              && (each.type == ChangeType.FAILING || each.type == ChangeType.SLOWER)) {
             nanos.merge(each, tree.span(i).durationNanos(), Long::sum);
           }
         }
@@ -216,8 +216,8 @@ final class Examples {
     return nanos.entrySet().stream()
         .filter(
             it ->
-                (shift.type == Type.FAILING && it.getKey().type == Type.FAILING)
-                    || (shift.type == Type.SLOWER
+                (shift.type == ChangeType.FAILING && it.getKey().type == ChangeType.FAILING)
+                    || (shift.type == ChangeType.SLOWER
                         && 2 * it.getValue() >= tree.span(span).durationNanos()))
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey);

@@ -1,7 +1,6 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.query.changes.Change.Chart;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.store.model.TraceId;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,7 +10,7 @@ final class Fact {
   /** The onset of a difference that is no change. */
   static final long STANDING = Long.MAX_VALUE;
 
-  final Type type;
+  final ChangeType type;
   final Object key;
   final Node node;
   final long at;
@@ -29,7 +28,7 @@ final class Fact {
   /** Which facts a line keeps if it has too many: the highest. */
   double weight;
 
-  Fact(Type type, Object key, Node node, long at, String text) {
+  Fact(ChangeType type, Object key, Node node, long at, String text) {
     this.type = type;
     this.key = key;
     this.node = node;

@@ -1,7 +1,6 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.runtime.CodeNames;
-import io.meshspan.query.changes.Change.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -19,19 +18,19 @@ import java.util.stream.Stream;
 /** Merges the facts of single nodes into the lines of a report, in the order of their onsets. */
 final class Lines {
   /** The facts of these types share a line if they begin together on the same nodes. */
-  private static final Set<Type> BUNDLED =
+  private static final Set<ChangeType> BUNDLED =
       EnumSet.of(
-          Type.SETTING,
-          Type.RESOURCE,
-          Type.NETWORK,
-          Type.HANGING,
-          Type.LOGGED,
-          Type.COUNTER,
-          Type.NEW,
-          Type.MORE,
-          Type.STOPPED,
-          Type.FEWER,
-          Type.DIFFERS);
+          ChangeType.SETTING,
+          ChangeType.RESOURCE,
+          ChangeType.NETWORK,
+          ChangeType.HANGING,
+          ChangeType.LOGGED,
+          ChangeType.COUNTER,
+          ChangeType.NEW,
+          ChangeType.MORE,
+          ChangeType.STOPPED,
+          ChangeType.FEWER,
+          ChangeType.DIFFERS);
 
   /** Onsets this close are the same. The agent reports counters and resources less often. */
   private static final long TOGETHER = 5 * Window.SECOND;
@@ -80,11 +79,11 @@ final class Lines {
     Map<List<Object>, List<Item>> open = new HashMap<>();
     for (List<Fact> same : alike.values()) {
       Item item = lines.merge(same);
-      Type type = item.fact().type;
+      ChangeType type = item.fact().type;
       List<Object> key = List.of(type, item.onsets().keySet());
       List<Item> bundle = open.get(key);
       long together =
-          type == Type.COUNTER || type == Type.RESOURCE || type == Type.HANGING
+          type == ChangeType.COUNTER || type == ChangeType.RESOURCE || type == ChangeType.HANGING
               ? READ_TOGETHER
               : Math.max(TOGETHER, window.step);
       if (bundle == null || !BUNDLED.contains(type) || item.at() - bundle.get(0).at() > together) {
@@ -123,8 +122,8 @@ final class Lines {
 
   private Change line(List<Item> bundle) {
     Item first = bundle.get(0);
-    Type type = first.fact().type;
-    int limit = type == Type.LOGGED || type == Type.HANGING ? MAX_MESSAGES : MAX_ITEMS;
+    ChangeType type = first.fact().type;
+    int limit = type == ChangeType.LOGGED || type == ChangeType.HANGING ? MAX_MESSAGES : MAX_ITEMS;
     // The heaviest items are kept, and shown in their order.
     List<Item> heaviest =
         bundle.stream().sorted(Comparator.comparingDouble(each -> -each.fact().weight)).toList();

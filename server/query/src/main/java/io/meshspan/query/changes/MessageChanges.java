@@ -6,7 +6,6 @@ import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.runtime.RuntimeScan;
 import io.meshspan.store.SpanCursor;
@@ -162,11 +161,11 @@ final class MessageChanges {
             + (frames.isEmpty() && !first.text().quoted().isEmpty() && !first.function().isEmpty()
                 ? " in " + CodeNames.ofFunction(first.function())
                 : frames)
-            + (count > 1 ? ", " + Words.times(count) : "")
-            + (before > 0 ? " (before: " + Words.times(before) + ")" : "");
+            + (count > 1 ? ", " + Words.times((double) count) : "")
+            + (before > 0 ? " (before: " + Words.times((double) before) + ")" : "");
     // Code that passes an exception on logs it at several call sites.
     Object same = first.text().exceptionKey().orElse(key.id());
-    scan.add(Type.LOGGED, same, key.node(), first.series().since(), text)
+    scan.add(ChangeType.LOGGED, same, key.node(), first.series().since(), text)
         .until(count > 1 ? window.until(message.lastAt, PERIOD) : Optional.empty())
         .chart(() -> window.chart("events", i -> (double) message.counts.getOrDefault(i, 0L)))
         .example(message.trace, message.stack)

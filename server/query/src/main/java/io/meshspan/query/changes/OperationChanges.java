@@ -6,7 +6,6 @@ import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.analysis.SelfTime;
 import io.meshspan.query.changes.Change.Chart;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.changes.Examples.Choice;
 import io.meshspan.query.changes.Examples.Example;
@@ -75,7 +74,7 @@ final class OperationChanges {
   /** A typed span has its own line, and all operations of a new service are new. */
   private static boolean isReportedElsewhere(Shift shift, ChangeScan scan) {
     Operation.Key key = shift.operation.key;
-    return shift.type == Type.NEW
+    return shift.type == ChangeType.NEW
         && (scan.declarations.isTyped(key.name())
             || scan.nodes().stream()
                 .noneMatch(
@@ -84,11 +83,11 @@ final class OperationChanges {
 
   /** A few spans that only just succeed add nothing to many that fail. */
   private static boolean isPartOfFailure(Shift shift, List<Shift> ofOperation) {
-    return shift.type == Type.SLOWER
+    return shift.type == ChangeType.SLOWER
         && ofOperation.stream()
             .anyMatch(
                 it ->
-                    it.type == Type.FAILING
+                    it.type == ChangeType.FAILING
                         && it.stretch.from() <= shift.stretch.from() + 2
                         && it.stretch.sum(it.series.failed)
                             > 2 * shift.stretch.sum(shift.series.slow));
@@ -104,7 +103,7 @@ final class OperationChanges {
     for (Shift each :
         followers.keySet().stream().sorted(Comparator.comparingLong(this::onset)).toList()) {
       Reason reason = reasons.computeIfAbsent(each, this::reasonOf);
-      boolean isMerged = each.type == Type.FAILING || each.type == Type.SLOWER;
+      boolean isMerged = each.type == ChangeType.FAILING || each.type == ChangeType.SLOWER;
       alike
           .computeIfAbsent(
               isMerged ? sameAs(each, reason) : List.of(each), any -> new ArrayList<>())
@@ -130,7 +129,7 @@ final class OperationChanges {
         shift.type,
         key.name(),
         reason.key(),
-        shift.type == Type.SLOWER ? Math.getExponent(mean) >> 1 : 0);
+        shift.type == ChangeType.SLOWER ? Math.getExponent(mean) >> 1 : 0);
   }
 
   /** Follows the origin that most examples have. Of a cycle, the first shift is the root. */
@@ -164,8 +163,8 @@ final class OperationChanges {
     long begin = window.timeOf(shift.stretch.from());
     long own = choices.get(shift).onsets.getOrDefault(node, begin);
     boolean isStanding =
-        shift.type == Type.DIFFERS
-            || (shift.type == Type.FAILING
+        shift.type == ChangeType.DIFFERS
+            || (shift.type == ChangeType.FAILING
                 && shift.stretch.from() == window.first
                 && 4 * window.before(shift.series.failed) > window.before(shift.series.spans));
     return isStanding ? Fact.STANDING : shift.isDrop() ? Math.max(own, begin - window.step) : own;
@@ -175,7 +174,7 @@ final class OperationChanges {
     Shift shift = same.get(0);
     Choice choice = choices.get(shift);
     String contrast = shift.isDrop() ? "" : Contrast.of(choice.shifted, choice.usual);
-    boolean isRate = shift.type != Type.FAILING && shift.type != Type.SLOWER;
+    boolean isRate = shift.type != ChangeType.FAILING && shift.type != ChangeType.SLOWER;
     String text =
         title(shift)
             + figures(shift)

@@ -4,7 +4,6 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.Pause;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.runtime.ProcessEvent;
 import io.meshspan.query.runtime.ProcessHistory;
 import io.meshspan.store.SpanCursor;
@@ -73,7 +72,7 @@ final class ProcessChanges {
         reportSilence(node);
       }
       if (events.isEmpty() && node.firstAt > window.start + Launch.STARTING) {
-        scan.add(Type.STARTED, "first", node, node.firstAt, "sent its first spans");
+        scan.add(ChangeType.STARTED, "first", node, node.firstAt, "sent its first spans");
       }
     }
   }
@@ -100,7 +99,7 @@ final class ProcessChanges {
                   + Words.frames(first.stack(), "")
                   + (all.size() > 1 ? ", " + Words.times(all.size()) : "");
           scan.add(
-                  isStart(first) ? Type.STARTED : Type.EXITED,
+                  isStart(first) ? ChangeType.STARTED : ChangeType.EXITED,
                   key + all.size(),
                   node,
                   first.at(),
@@ -149,7 +148,7 @@ final class ProcessChanges {
                 ? ""
                 : "; " + inRange.size() + " pauses took " + Words.duration(total));
     scan.add(
-            Type.PAUSED,
+            ChangeType.PAUSED,
             List.of(longest.title(), Math.getExponent((double) total) / 2),
             node,
             times.getMin(),
@@ -173,7 +172,7 @@ final class ProcessChanges {
     long to = until.orElse(window.end);
     if (!node.isAbsentAt(from + (to - from) / 2, 0) || !node.isAbsentAt(from, 2 * window.step)) {
       String text = "sent no spans for " + Words.duration(to - from) + ", and reported no exit";
-      scan.add(Type.SILENT, until.isPresent(), node, from, text).until(until);
+      scan.add(ChangeType.SILENT, until.isPresent(), node, from, text).until(until);
       node.absences.add(new TimeRange(from, to));
     }
   }

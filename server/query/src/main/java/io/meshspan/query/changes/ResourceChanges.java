@@ -4,7 +4,6 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.ResourceUse;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.store.SpanCursor;
 import java.util.ArrayList;
@@ -104,7 +103,7 @@ final class ResourceChanges {
     // The key is that of a shortage of the resource, so that the two are one line.
     String same = "process use " + key.resource();
     if (onset.isPresent()) {
-      scan.add(Type.RESOURCE, same, key.node(), onset.get().at(), text)
+      scan.add(ChangeType.RESOURCE, same, key.node(), onset.get().at(), text)
           .chart(
               () -> {
                 float[] values = window.readings();

@@ -8,7 +8,6 @@ import io.meshspan.model.runtime.NodeSettings;
 import io.meshspan.model.runtime.SettingChange;
 import io.meshspan.model.runtime.SettingDifference;
 import io.meshspan.model.runtime.SettingsReport;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.model.Resource;
@@ -108,7 +107,12 @@ final class SettingChanges {
                         + Words.list(old, 3, ", ")
                         + " → "
                         + Words.list(now, 3, ", ");
-                scan.add(Type.SETTING, "listeners", each.getKey().node(), each.getValue(), text)
+                scan.add(
+                        ChangeType.SETTING,
+                        "listeners",
+                        each.getKey().node(),
+                        each.getValue(),
+                        text)
                     .weight(2);
               }
             });
@@ -174,7 +178,12 @@ final class SettingChanges {
     String text = history.name() + ": " + Words.sequence(history.values());
     Sent first = history.first();
     String last = history.values().get(history.values().size() - 1);
-    scan.add(Type.SETTING, List.of(history.name(), last), first.node(), first.report().at(), text)
+    scan.add(
+            ChangeType.SETTING,
+            List.of(history.name(), last),
+            first.node(),
+            first.report().at(),
+            text)
         .example(first.trace(), "")
         .weight(last.equals(HIDDEN) || history.name().startsWith(LIBRARY) ? 0 : 1);
   }
@@ -184,7 +193,7 @@ final class SettingChanges {
       if (!each.isExpected()) {
         String text = nameOf(each.scope(), each.name()) + " is " + shown(each.value()) + ", but ";
         text += shown(each.usual()) + " on " + each.peers() + " peers";
-        scan.add(Type.DIFFERS, List.of(each.name(), each.value()), node, Fact.STANDING, text);
+        scan.add(ChangeType.DIFFERS, List.of(each.name(), each.value()), node, Fact.STANDING, text);
       }
     }
   }
@@ -230,7 +239,8 @@ final class SettingChanges {
         nodes
             .get(version)
             .forEach(
-                (node, own) -> scan.add(Type.SETTING, text, node, own.getMin(), text).weight(2));
+                (node, own) ->
+                    scan.add(ChangeType.SETTING, text, node, own.getMin(), text).weight(2));
       } else if (current.contains(version)
           && !version.equals(usual)
           && times.get(usual).getMin() <= scan.window.from + 2 * Launch.STARTING) {
@@ -239,7 +249,8 @@ final class SettingChanges {
         nodes
             .get(version)
             .keySet()
-            .forEach(node -> scan.add(Type.DIFFERS, text, node, Fact.STANDING, text).weight(2));
+            .forEach(
+                node -> scan.add(ChangeType.DIFFERS, text, node, Fact.STANDING, text).weight(2));
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.runtime.Launch;
-import io.meshspan.query.changes.Change.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -49,7 +48,7 @@ final class Shift {
   private static final double MIN_PEER_SECONDS = 0.02;
   private static final int MIN_PEER_SPANS = 20;
 
-  final Type type;
+  final ChangeType type;
   final Operation operation;
   final List<Node> nodes;
   final Stretch stretch;
@@ -57,7 +56,7 @@ final class Shift {
   /** The sums of the nodes. */
   final Operation.Series series;
 
-  private Shift(Type type, Operation operation, List<Node> nodes, Stretch stretch) {
+  private Shift(ChangeType type, Operation operation, List<Node> nodes, Stretch stretch) {
     this.type = type;
     this.operation = operation;
     this.nodes = nodes;
@@ -69,9 +68,16 @@ final class Shift {
   static List<Shift> of(Operation operation, Window window) {
     Operation.Series all = operation.sum(operation.nodes.keySet());
     List<Shift> shifts = new ArrayList<>();
-    for (Type type :
-        List.of(Type.FAILING, Type.SLOWER, Type.NEW, Type.MORE, Type.STOPPED, Type.FEWER)) {
-      if (type == Type.FEWER && shifts.stream().anyMatch(it -> it.type == Type.STOPPED)) {
+    for (ChangeType type :
+        List.of(
+            ChangeType.FAILING,
+            ChangeType.SLOWER,
+            ChangeType.NEW,
+            ChangeType.MORE,
+            ChangeType.STOPPED,
+            ChangeType.FEWER)) {
+      if (type == ChangeType.FEWER
+          && shifts.stream().anyMatch(it -> it.type == ChangeType.STOPPED)) {
         continue;
       }
       Optional<Stretch> overall = find(type, all, all, window);
@@ -88,19 +94,21 @@ final class Shift {
           .ifPresent(it -> shifts.add(new Shift(type, operation, List.copyOf(found.keySet()), it)));
     }
     if (shifts.isEmpty()) {
-      standing(operation, all, window).ifPresent(shifts::add);
+      standing(operation, window).ifPresent(shifts::add);
     }
     return shifts;
   }
 
   /** A node that does not run has a line of its own, and none for its rates. */
   private static boolean isAway(Node node, Stretch stretch, Window window) {
+    long middle = window.timeOf((stretch.from() + stretch.to()) / 2);
     return node.isAbsentAt(window.timeOf(stretch.from() + 1), Launch.STARTING / 2)
-        || node.isAbsentAt(window.timeOf((stretch.from() + stretch.to()) / 2), 0);
+        || node.isAbsentAt(middle, 0)
+        || node.lastBefore(window.steps) < middle;
   }
 
   private static Optional<Stretch> find(
-      Type type, Operation.Series own, Operation.Series all, Window window) {
+      ChangeType type, Operation.Series own, Operation.Series all, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
     // A span arrives after its end, so the last steps lack the long ones.
     double longest = all.quantile(Operation.SLOW_QUANTILE);
@@ -119,7 +127,8 @@ final class Shift {
               .filter(
                   it -> it.sum(own.spans) >= MIN_NEW_SPANS || it.sum(own.seconds) >= MIN_SECONDS);
       case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR, settled);
-      default -> rate(own.spans, type == Type.MORE ? MORE_FACTOR : FEWER_FACTOR, window, settled);
+      default ->
+          rate(own.spans, type == ChangeType.MORE ? MORE_FACTOR : FEWER_FACTOR, window, settled);
     };
   }
 
@@ -169,11 +178,13 @@ final class Shift {
     // Requests come in bursts, which a Poisson process does not.
     double dispersion =
         Arrays.stream(before).map(it -> (it - mean) * (it - mean) / mean).average().orElseThrow();
+    // A burst that ended early in the baseline has not dropped now.
+    double recent = Arrays.stream(before, before.length / 2, before.length).average().orElseThrow();
     double uncertainty = 1 + 2 / Math.sqrt(mean * before.length);
     return Stretch.shifted(
             new Stretch(window.first, settled),
             counts,
-            i -> factor > 1 ? mean * uncertainty : mean / uncertainty,
+            i -> factor > 1 ? mean * uncertainty : Math.min(mean, recent) / uncertainty,
             factor,
             MIN_SCORE * Math.max(1, dispersion))
         .filter(it -> window.seconds(it.length() - 1) >= MIN_SECONDS);
@@ -186,7 +197,7 @@ final class Shift {
 
   /** Whether a node has its part in a shift of the sum. */
   private static boolean takesPart(
-      Type type, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
+      ChangeType type, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
     double share = stretch.sum(own.spans) / stretch.sum(all.spans);
     double expected = usualRate(own, window) * window.seconds(stretch.length());
     return switch (type) {
@@ -198,8 +209,7 @@ final class Shift {
   }
 
   /** An operation that fails as it did before, or a node that is slower than its peers. */
-  private static Optional<Shift> standing(
-      Operation operation, Operation.Series all, Window window) {
+  private static Optional<Shift> standing(Operation operation, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
     List<Node> failing = new ArrayList<>();
     TreeMap<Double, Node> byMean = new TreeMap<>();
@@ -212,11 +222,11 @@ final class Shift {
           }
         });
     if (!failing.isEmpty()) {
-      return Optional.of(new Shift(Type.FAILING, operation, failing, range));
+      return Optional.of(new Shift(ChangeType.FAILING, operation, failing, range));
     } else if (byMean.size() > 2
         && byMean.lastKey() > MIN_PEER_SECONDS + PEER_FACTOR * byMean.lowerKey(byMean.lastKey())) {
       return Optional.of(
-          new Shift(Type.DIFFERS, operation, List.of(byMean.lastEntry().getValue()), range));
+          new Shift(ChangeType.DIFFERS, operation, List.of(byMean.lastEntry().getValue()), range));
     }
     return Optional.empty();
   }
@@ -242,7 +252,7 @@ final class Shift {
     return isDrop(type);
   }
 
-  private static boolean isDrop(Type type) {
-    return type == Type.STOPPED || type == Type.FEWER;
+  private static boolean isDrop(ChangeType type) {
+    return type == ChangeType.STOPPED || type == ChangeType.FEWER;
   }
 }

@@ -3,7 +3,6 @@ package io.meshspan.query.changes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
-import io.meshspan.query.changes.Change.Type;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SeriesKey;
@@ -182,7 +181,7 @@ final class StateChanges {
     Set<Node> nodes = new HashSet<>();
     for (Sample each : now) {
       if (nodes.add(each.node())) {
-        scan.add(Type.NEW, List.of(subject, variant), each.node(), each.at(), text)
+        scan.add(ChangeType.NEW, List.of(subject, variant), each.node(), each.at(), text)
             .until(window.until(now.get(now.size() - 1).at(), window.step))
             .chart(() -> window.rateChart("spans", counts))
             .example(each.trace(), "");
@@ -226,7 +225,7 @@ final class StateChanges {
                       if (!value.equals(usual.getKey())) {
                         samples.forEach(
                             it ->
-                                scan.add(Type.DIFFERS, text, it.node(), Fact.STANDING, text)
+                                scan.add(ChangeType.DIFFERS, text, it.node(), Fact.STANDING, text)
                                     .example(it.trace(), ""));
                       }
                     }));
@@ -277,7 +276,7 @@ final class StateChanges {
                   subject,
                   shifts.stream().map(AttributeSeries.Shifted::key).collect(Collectors.toSet()));
           int last = shifts.stream().mapToInt(AttributeSeries.Shifted::last).max().orElseThrow();
-          scan.add(Type.STATE, same, node, times[first.first()], text)
+          scan.add(ChangeType.STATE, same, node, times[first.first()], text)
               .until(last + 1 < times.length ? Optional.of(times[last + 1]) : Optional.empty())
               .chart(first.chart())
               .example(samples.get(first.first()).trace(), "");

@@ -9,6 +9,9 @@ record Stretch(int from, int to) {
   /** Fewer events say too little about their usual gaps. */
   private static final int MIN_EVENTS = 4;
 
+  /** Random events leave a gap of this many once in 160,000 tries. */
+  private static final int MIN_MISSING = 12;
+
   /** What is regular has been there for half of the baseline, or of this many steps. */
   private static final int MIN_STEADY = 60;
 
@@ -79,7 +82,9 @@ record Stretch(int from, int to) {
         longest = new Stretch(from, i + 1);
       }
     }
-    int minLength = factor * (usual + 1);
+    double meanGap = (double) seen / events;
+    boolean isRegular = usual <= 1.5 * meanGap && events >= 2 * MIN_EVENTS;
+    double minLength = Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
     return Optional.of(longest)
         .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);
   }

@@ -192,6 +192,20 @@ final class OperationChangesTest {
   }
 
   @Test
+  void rareOperationsAndAnEarlyBurstHaveNotStopped() {
+    Random random = new Random(1);
+    every(1, second -> script.span(second, "shop a", "GET /", ""));
+    for (int i = 0; i < 300; i++) {
+      script.span(i / 5.0, "shop a", "warm up", "");
+      for (double second = 0; second < Script.END; second += 40 * random.nextExponential()) {
+        script.span(second, "shop a", "GET /" + i, "");
+      }
+    }
+
+    assertThat(script.lines()).isEmpty();
+  }
+
+  @Test
   void onlyTheNodeWhoseRateFellIsNamed() {
     every(1, second -> script.span(second, "shop b", "GET /", ""));
     every(1, second -> script.span(second, "shop a", "GET /", ""));
@@ -217,7 +231,7 @@ final class OperationChangesTest {
 
     assertThat(script.report().changes())
         .map(Change::type)
-        .doesNotContain(Change.Type.STOPPED, Change.Type.FEWER);
+        .doesNotContain(ChangeType.STOPPED, ChangeType.FEWER);
   }
 
   @Test
