@@ -83,7 +83,7 @@ record Stretch(int from, int to) {
       }
     }
     double meanGap = (double) seen / events;
-    boolean isRegular = usual <= 1.5 * meanGap && events >= 2 * MIN_EVENTS;
+    boolean isRegular = usual <= 1 || (usual <= 1.5 * meanGap && events >= 2 * MIN_EVENTS);
     double minLength = Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
     return Optional.of(longest)
         .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);
