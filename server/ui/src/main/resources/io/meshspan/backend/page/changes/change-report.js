@@ -22,12 +22,19 @@ class ChangeReport extends LitElement {
   static styles = [
     base,
     css`
+      :host(.answer) {
+        max-height: 48em;
+        overflow: auto;
+      }
       header {
         display: flex;
         justify-content: space-between;
         align-items: center;
         gap: var(--s2);
         margin-bottom: var(--s2);
+      }
+      copy-button {
+        flex: none;
       }
       h2 {
         font-size: var(--text);

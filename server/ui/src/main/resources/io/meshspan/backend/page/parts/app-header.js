@@ -69,7 +69,8 @@ class AppHeader extends LitElement {
         outline-offset: -2px;
       }
       find-box {
-        flex: 0 1 260px;
+        flex: 1000 1 120px;
+        max-width: 260px;
         min-width: 0;
       }
       .tools {
@@ -88,6 +89,7 @@ class AppHeader extends LitElement {
         }
         find-box {
           flex: 1 1 0;
+          max-width: none;
         }
       }
       @media (max-width: 640px) {
