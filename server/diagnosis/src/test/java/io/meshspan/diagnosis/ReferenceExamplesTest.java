@@ -46,7 +46,7 @@ mesh.throttle.quota mesh.throttle.time mesh.throttle.delay mesh.backlog.requests
 replication.batch.size replication.batch.limit replication.cleaner.dead_threads
 replication.partitions.uncleanable messaging.destination.name
 messaging.consumer.group.name messaging.destination.partition.id consumer_group.member.change
-runtime.tcp.address runtime.tcp.sign runtime.tcp.age runtime.tcp.connections
+runtime.tcp.address runtime.tcp.sign runtime.tcp.age runtime.tcp.connections runtime.settings.scope
 mesh.pause.time mesh.pause.gc_time mesh.pause.throttled_time jvm.gc.name jvm.gc.cause
 mesh.pause.cpu_wait_time thread.name runtime.shortage.sign
 ml.model.name ml.input.size ml.input.shape ml.batch.size ml.inference.concurrency

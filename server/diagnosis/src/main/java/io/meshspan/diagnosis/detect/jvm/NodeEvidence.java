@@ -65,6 +65,7 @@ public final class NodeEvidence {
   private final Subject.OfNode expected;
   private Node node; // null until one of its processes has become a node
   private String pid = "";
+  private boolean reportsMessages;
   private Optional<FailedExit> failedExit = Optional.empty();
   private Launch launch = UNKNOWN_LAUNCH;
   private boolean isServer;
@@ -165,6 +166,7 @@ public final class NodeEvidence {
       SpanRef span,
       boolean isWithinSpan,
       Reporter reporter) {
+    reportsMessages = true;
     if (report.isRareInformation()) {
       return; // it is for change reports, and would displace messages that matter here
     }
@@ -257,7 +259,7 @@ public final class NodeEvidence {
         clues.add(each.clue(reporter, time));
       }
     }
-    if (messages.size() == 0) { // otherwise the agent reports the same errors, and filters them
+    if (!reportsMessages) { // otherwise the agent reports the same errors, and filters them
       clues.addAll(loggedErrors.clues(time));
     }
     stalls.values().removeIf(each -> time - each.report().lastAt() > RETENTION);
