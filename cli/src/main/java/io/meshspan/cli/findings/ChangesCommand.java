@@ -1,17 +1,14 @@
 package io.meshspan.cli.findings;
 
-import io.meshspan.backend.api.meshspan.ChangesApi;
-import io.meshspan.backend.changes.Changes;
-import io.meshspan.backend.changes.RecordedChanges;
 import io.meshspan.backend.family.Families;
 import io.meshspan.backend.file.FileReport;
 import io.meshspan.backend.file.SpanFileSet;
+import io.meshspan.backend.recorded.RecordedChanges;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.input.SpanInputs;
 import io.meshspan.cli.remote.QueryOptions;
-import io.meshspan.query.NotFoundException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -21,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -129,9 +127,13 @@ public final class ChangesCommand implements Callable<Integer> {
     }
   }
 
+  private String format() {
+    return isJson ? "json" : isPrompt ? "prompt" : "text";
+  }
+
   private String ofBackend() {
     Map<String, Optional<?>> parameters = new LinkedHashMap<>();
-    parameters.put("format", Optional.of(isJson ? "json" : isPrompt ? "prompt" : "text"));
+    parameters.put("format", Optional.of(format()));
     parameters.put("timeZone", Optional.of(ZoneId.systemDefault()));
     parameters.put("incident", Optional.ofNullable(incident));
     parameters.put("start", nanos(since));
@@ -156,15 +158,14 @@ public final class ChangesCommand implements Callable<Integer> {
       inputs.read(files, SpanFileSet.of(it -> recorded.add(known.withOutcomeStatus(it)), report));
       inputs.print(report);
       isComplete = inputs.isComplete();
-      Changes changes =
-          incident == null
-              ? recorded.ofRange(
-                  nanos(since), nanos(until), cluster.name(), Optional.ofNullable(service))
-              : recorded.ofIncident(incident, Optional.ofNullable(service));
-      return isJson
-          ? ChangesApi.toJson(changes)
-          : isPrompt ? changes.prompt() : changes.report().text(ZoneId.systemDefault());
-    } catch (NotFoundException e) {
+      return recorded.report(
+          Optional.ofNullable(incident),
+          nanos(since),
+          nanos(until),
+          cluster.name(),
+          Optional.ofNullable(service),
+          format());
+    } catch (NoSuchElementException e) {
       throw new UserErrorException(Printable.line(e.getMessage()), e);
     } catch (OutOfMemoryError e) {
       throw new UserErrorException(

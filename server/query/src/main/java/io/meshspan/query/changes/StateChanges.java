@@ -76,7 +76,8 @@ final class StateChanges {
     changes.subjects.forEach(
         (subject, all) -> {
           int known = scan.facts.size();
-          all.sort(Comparator.comparingLong(Sample::at));
+          // Stores differ in their order of spans with equal times.
+          all.sort(Comparator.comparingLong(Sample::at).thenComparing(it -> it.trace().hex()));
           changes.reportNew(subject, all);
           changes.reportShifts(subject, all);
           scan.observed(Source.STATES, scan.facts.size() == known ? 1 : 0);

@@ -1,5 +1,8 @@
-package io.meshspan.backend.changes;
+package io.meshspan.backend.recorded;
 
+import io.meshspan.backend.api.meshspan.ChangesApi;
+import io.meshspan.backend.changes.ChangeReports;
+import io.meshspan.backend.changes.Changes;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -14,9 +17,12 @@ import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,17 +54,37 @@ public final class RecordedChanges implements AutoCloseable {
     last = Math.max(last, span.startEpochNanos());
   }
 
-  /** See {@link ChangeReports#ofIncident}. */
-  public Changes ofIncident(long id, Optional<String> service) {
-    return reports().ofIncident(id, service);
+  /**
+   * Reports on an incident, or else on the time between two bounds, by default those of the spans.
+   *
+   * @param format {@code json}, {@code prompt} or {@code text}, as in the route
+   * @throws NoSuchElementException if the incident, the time, the cluster or the service has no
+   *     spans
+   */
+  public String report(
+      Optional<Long> incident,
+      Optional<Long> since,
+      Optional<Long> until,
+      Optional<String> cluster,
+      Optional<String> service,
+      String format)
+      throws IOException {
+    try {
+      Changes changes =
+          incident
+              .map(id -> reports().ofIncident(id, service))
+              .orElseGet(() -> ofRange(since, until, cluster, service));
+      return switch (format) {
+        case "json" -> ChangesApi.toJson(changes);
+        case "prompt" -> changes.prompt();
+        default -> changes.report().text(ZoneId.systemDefault());
+      };
+    } catch (NotFoundException e) {
+      throw new NoSuchElementException(e.getMessage(), e);
+    }
   }
 
-  /**
-   * Reports on the time between two bounds, by default those of the spans.
-   *
-   * @throws NotFoundException if that time, the cluster or the service has no spans
-   */
-  public Changes ofRange(
+  private Changes ofRange(
       Optional<Long> since,
       Optional<Long> until,
       Optional<String> cluster,
