@@ -4,13 +4,12 @@ import {html} from 'lit';
 import * as api from '../api.js';
 import {nodeLink} from '../charts/tables.js';
 import {groupsOf, isSilent, lagText, lagTime} from '../model/consumers.js';
-import {servicePath} from '../model/services.js';
 import {figure} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
 import {groupState, topicLinks} from './consumer-tables.js';
 import {load, panels} from './lag-panels.js';
-import {pathTo} from '../model/route.js';
+import {pathTo, servicePath} from '../model/route.js';
 
 /**
  * @typedef {import('../model/consumers.js').Cluster} Cluster

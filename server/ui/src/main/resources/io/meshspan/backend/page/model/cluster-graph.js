@@ -4,9 +4,9 @@ import {lagText} from './consumers.js';
 import {localName, nodePath} from './meshes.js';
 import {hasSuffered, impactsOf, mayDelaySends, usualDuration} from './producers.js';
 import {goneNodes} from './protocols.js';
-import {pathTo} from './route.js';
+import {pathTo, servicePath} from './route.js';
 import {marksOf} from './service-findings.js';
-import {rateText, servicePath} from './services.js';
+import {rateText} from './services.js';
 import {counted, figure, groups, sum} from './sums.js';
 import {duration} from './time.js';
 

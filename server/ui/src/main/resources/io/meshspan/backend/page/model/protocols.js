@@ -3,9 +3,8 @@
 import {groupPath, selectionOf, topicPath} from './consumers.js';
 import {namedMesh, nodePath} from './meshes.js';
 import {isOfRing, ringStateOf} from './rings.js';
-import {pathTo, tracePath} from './route.js';
+import {pathTo, servicePath, tracePath} from './route.js';
 import {affectedNodes, servicesOf} from './service-findings.js';
-import {servicePath} from './services.js';
 import {epochNanos} from './sums.js';
 
 /** @typedef {import('./incidents.js').Finding} Finding */

@@ -90,3 +90,6 @@ function fromDiagnosis(url) {
   url.pathname = id ? `/incident/${encodeURIComponent(id)}` : '/incidents';
   url.searchParams.delete('incident');
 }
+
+/** The name is a parameter, since it may have any character. @param {string} name @param {Record<string, string>} scope */
+export const servicePath = (name, scope) => pathTo('/service', {name, ...scope});

@@ -1,7 +1,7 @@
 // @ts-check
 // Services and dependencies: their figures as text, their addresses, and the part of a large map that is drawn.
 import {distances, neighbours} from './layers.js';
-import {pathTo, tracePath} from './route.js';
+import {tracePath} from './route.js';
 import {byName, counted, figure, groups, sum} from './sums.js';
 import {duration} from './time.js';
 
@@ -75,9 +75,6 @@ export const exampleOf = figures =>
 
 /** What a link to another service keeps of a view's state. @param {Scope} state */
 export const scopeOf = ({range, from, to, mesh}) => ({range, from, to, mesh});
-
-/** The name is a parameter, since it may have any character. @param {string} name @param {Record<string, string>} scope */
-export const servicePath = (name, scope) => pathTo('/service', {name, ...scope});
 
 /**
  * @param {{calls: Array<{caller: Located, callee: Located, callCount: number}>}} answer of /api/meshspan/calls

@@ -2,8 +2,7 @@
 // Whether each cluster and service is OK now, with the figures that its operators check first.
 import {html} from 'lit';
 import {incidentPath} from '../model/incidents.js';
-import {pathTo} from '../model/route.js';
-import {servicePath} from '../model/services.js';
+import {pathTo, servicePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
 import {stats, verdictBadge} from '../parts/stats.js';
 

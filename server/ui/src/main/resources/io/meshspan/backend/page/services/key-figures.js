@@ -1,7 +1,8 @@
 // @ts-check
 // The key figures of the map and of one service, over the whole time range.
 import {unitOf} from '../model/service-series.js';
-import {hrefOf, isFailing, latencyText, rateText, servicePath, shareText} from '../model/services.js';
+import {servicePath} from '../model/route.js';
+import {hrefOf, isFailing, latencyText, rateText, shareText} from '../model/services.js';
 import {figure, sum} from '../model/sums.js';
 import {stats} from '../parts/stats.js';
 import {verdictOf} from './parts.js';

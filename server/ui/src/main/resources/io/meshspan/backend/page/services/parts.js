@@ -2,8 +2,8 @@
 // What the views of services and nodes share: icons, links, figures that open traces, and notices.
 import {html, svg} from 'lit';
 import {localName} from '../model/meshes.js';
-import {pathTo} from '../model/route.js';
-import {TYPES, exampleOf, hrefOf, isFailing, latencyText, rateText, servicePath, shareText} from '../model/services.js';
+import {pathTo, servicePath} from '../model/route.js';
+import {TYPES, exampleOf, hrefOf, isFailing, latencyText, rateText, shareText} from '../model/services.js';
 import {figure} from '../model/sums.js';
 import {verdictBadge} from '../parts/stats.js';
 
