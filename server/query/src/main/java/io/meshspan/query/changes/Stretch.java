@@ -70,7 +70,7 @@ record Stretch(int from, int to) {
     }
     // It was a burst, or had stopped before the range.
     if (events < MIN_EVENTS
-        || 2 * seen < Math.min(MIN_STEADY, window.baselineSteps().count())
+        || 2L * seen < Math.min(MIN_STEADY, window.baselineSteps().count())
         || window.first - from > usual + 2) {
       return Optional.empty();
     }
