@@ -153,7 +153,8 @@ final class Declarations {
         String lowest = values.size() > 1 ? key.amount(range.getMin()) + " to " : "";
         parts.add(key.label() + "=" + lowest + key.amount(range.getMax()));
       } else {
-        String shown = values.stream().limit(2).map(Words::value).collect(Collectors.joining("|"));
+        String shown =
+            values.stream().map(Words::value).sorted().limit(2).collect(Collectors.joining("|"));
         parts.add(key.label() + "=" + shown + (values.size() > 2 ? "|…" : ""));
       }
     }
