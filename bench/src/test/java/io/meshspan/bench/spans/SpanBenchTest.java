@@ -2,6 +2,7 @@ package io.meshspan.bench.spans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.bench.process.JavaProcess;
 import io.meshspan.bench.spans.SpanBench.Cost;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -32,10 +33,32 @@ final class SpanBenchTest {
             row -> assertThat(methods).contains(row.ours().method(), row.theirs().method()));
   }
 
+  /** In a JVM of its own, since the heap of this one shrinks when other tests' threads end. */
   @Test
-  @Tag("slow")
-  void spansThatWaitAndOpenTracesHoldMemory() {
-    assertThat(List.of(RetainedBytes.ofMeshspan(20_000), RetainedBytes.ofOpenTelemetry(20_000)))
-        .allMatch(each -> each.waitingSpan() > 0 && each.openTrace() > 0);
+  @Tag("process")
+  void spansThatWaitAndOpenTracesHoldMemory() throws Exception {
+    String classPath = System.getProperty("java.class.path");
+    String output =
+        JavaProcess.outputOf(
+            JavaProcess.builder(
+                List.of("-XX:+UseSerialGC", "-cp", classPath, Measurement.class.getName())));
+
+    assertThat(
+            output
+                .lines()
+                .filter(line -> line.startsWith("bytes "))
+                .map(line -> Double.valueOf(line.substring(6))))
+        .hasSize(4)
+        .allMatch(bytes -> bytes > 0);
+  }
+
+  static final class Measurement {
+    public static void main(String[] arguments) {
+      for (RetainedBytes each :
+          List.of(RetainedBytes.ofMeshspan(20_000), RetainedBytes.ofOpenTelemetry(20_000))) {
+        System.out.println("bytes " + each.waitingSpan());
+        System.out.println("bytes " + each.openTrace());
+      }
+    }
   }
 }
