@@ -169,7 +169,7 @@ public final class ChangesCommand implements Callable<Integer> {
       throw new UserErrorException(Printable.line(e.getMessage()), e);
     } catch (OutOfMemoryError e) {
       throw new UserErrorException(
-          "the spans do not fit the heap: export a shorter time, or set JAVA_TOOL_OPTIONS=-Xmx4g");
+          "the spans do not fit the heap: export a shorter time range, or set JAVA_TOOL_OPTIONS=-Xmx4g");
     }
   }
 }

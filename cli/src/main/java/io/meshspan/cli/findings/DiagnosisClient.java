@@ -68,7 +68,7 @@ public final class DiagnosisClient {
         throw new UserErrorException(Printable.line(CodeNames.line(text, MAX_MESSAGE_BYTES)));
       }
     } catch (IOException e) {
-      throw new UserErrorException(backend + " broke off its response; try again", e);
+      throw new UserErrorException(backend + " closed the connection early; try again", e);
     }
     throw BackendPort.WEB_UI.mismatch(backend + " does not report changes, or is an older version");
   }

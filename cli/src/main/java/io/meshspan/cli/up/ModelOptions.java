@@ -78,7 +78,7 @@ final class ModelOptions {
       String key =
           new String(SecretFile.readSecret(option, keyFile), StandardCharsets.UTF_8).strip();
       if (!key.matches("[!-~]+")) {
-        throw invalid(option + ": " + keyFile + " must have only the key, on one line");
+        throw invalid(option + ": " + keyFile + " must contain only the key, on one line");
       }
       return target.withHeader("Authorization: Bearer " + key);
     } catch (AccessException e) {

@@ -53,7 +53,7 @@ final class ModelOptionsTest {
         .withMessageContaining("chmod");
     assertThatExceptionOfType(ParameterException.class)
         .isThrownBy(() -> withKey("KEY = secret", "rw-------"))
-        .withMessageContaining("must have only the key")
+        .withMessageContaining("must contain only the key")
         .withMessageNotContaining("secret");
   }
 

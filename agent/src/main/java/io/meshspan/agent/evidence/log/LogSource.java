@@ -99,7 +99,7 @@ public final class LogSource implements EvidenceSource {
     infos.poll(now, filter, reports);
   }
 
-  /** Polls before an exit, which must not wait for the filter to read its farewell messages. */
+  /** Polls before an exit, which must not wait for the filter to read shutdown messages. */
   public void pollAtExit(long now, Consumer<EvidenceReport> reports) {
     infos.expectBurst(now);
     poll(now, reports);

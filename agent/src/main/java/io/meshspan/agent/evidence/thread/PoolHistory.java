@@ -113,7 +113,7 @@ final class PoolHistory {
     return idlePlace != null && stack.depth() >= idlePlace.depth() + frames;
   }
 
-  /** Needs no stack. A busy thread is seen away twice in a row before one is taken. */
+  /** Needs no stack. One is taken after two busy checks in a row. */
   void updateBusyTime(double elapsed) {
     boolean isAway =
         idleLock != null && threads.stream().noneMatch(t -> idleLock.equals(t.info.getLockName()));

@@ -22,7 +22,7 @@ public interface Explanations {
     return Optional.empty();
   }
 
-  /** Returns the incidents that have got a suggestion or late changes since the last call. */
+  /** Returns the incidents that have a suggestion or late changes since the last call. */
   default Set<Long> takeNews() {
     return Set.of();
   }

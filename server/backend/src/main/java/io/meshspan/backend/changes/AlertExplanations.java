@@ -121,10 +121,6 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
   @Override
   public Set<Long> takeNews() {
     Set<Long> news = new HashSet<>(suggestions.takeNews());
-    news.forEach(late::remove);
-    if (!news.isEmpty()) {
-      prepare(Set.copyOf(news)); // the model has seen later lines than the first alert
-    }
     for (long each : List.copyOf(late)) {
       if (late.remove(each) && !lines.getOrDefault(each, List.of()).isEmpty()) {
         news.add(each);

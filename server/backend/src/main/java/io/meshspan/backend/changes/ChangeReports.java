@@ -9,11 +9,11 @@ import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.changes.ChangeQuery;
 import io.meshspan.query.changes.ChangeReport;
 import io.meshspan.query.protocols.Meshes;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +51,7 @@ public record ChangeReports(
    * @throws NotFoundException if neither has this id
    */
   public Changes ofIncident(long id, Optional<String> service) {
-    Incident incident = IncidentLookup.find(id, findings);
+    Incident incident = find(id, findings);
     Set<MeshId> meshes =
         incident.findings().stream().map(it -> it.report().mesh()).collect(Collectors.toSet());
     Optional<MeshId> mesh = meshes.stream().findFirst().filter(any -> meshes.size() == 1);
@@ -92,6 +92,22 @@ public record ChangeReports(
     return new Changes(report, Optional.empty());
   }
 
+  /**
+   * Returns the incident with this id, or the one that the finding with this id has joined.
+   *
+   * @throws NotFoundException if there is neither
+   */
+  public static Incident find(long id, List<Finding> all) {
+    String missing = "There is no incident " + id + ". Take its number from the findings.";
+    long incident =
+        all.stream()
+            .filter(each -> each.incident() == id || each.id() == id)
+            .min(Comparator.comparing(each -> each.incident() != id))
+            .map(Finding::incident)
+            .orElseThrow(() -> new NotFoundException(missing));
+    return new Incident(incident, all.stream().filter(it -> it.incident() == incident).toList());
+  }
+
   private ChangeReport report(
       long start,
       long end,
@@ -101,8 +117,7 @@ public record ChangeReports(
     service.ifPresent(name -> require("service", name, queries.services()));
     long last = Math.max(0, Math.min(end, now));
     TimeRange range = new TimeRange(Math.max(0, Math.min(start, last)), last);
-    return ChangeReport.of(
-        mesh.map(queries::inMesh).orElse(queries), new ChangeQuery(range, service, earlier));
+    return ChangeReport.of(mesh.map(queries::inMesh).orElse(queries), range, service, earlier);
   }
 
   private void requireStored(MeshId mesh) {

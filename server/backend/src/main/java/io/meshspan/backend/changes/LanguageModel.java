@@ -18,26 +18,22 @@ public record LanguageModel(AlertTarget endpoint, String name, int requestsPerHo
   /** A local model on a CPU needs minutes for a long report. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /** The answer needs about 150. A model that reasons counts that too. */
+  /** The answer needs about 150. Reasoning tokens count too. */
   private static final int MAX_OUTPUT_TOKENS = 4_096;
 
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-  record Answer(String text, long inputTokens, long outputTokens) {}
-
   /**
-   * Thrown with advice for the operator. It quotes nothing of the response, which may have the key.
+   * The failure is advice for the operator, or "". It quotes no response, which may have the key.
    */
-  static final class FailureException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    FailureException(String message) {
-      super(message);
+  record Answer(String text, long inputTokens, long outputTokens, String failure) {
+    static Answer failed(String failure) {
+      return new Answer("", 0, 0, failure);
     }
   }
 
   /** Sends one request. It sets no temperature, which models that reason would reject. */
-  Answer ask(String prompt) throws FailureException {
+  Answer ask(String prompt) {
     ObjectNode request = JSON.createObjectNode().put("model", name);
     request.put("max_completion_tokens", MAX_OUTPUT_TOKENS);
     request.putArray("messages").addObject().put("role", "user").put("content", prompt);
@@ -45,19 +41,20 @@ public record LanguageModel(AlertTarget endpoint, String name, int requestsPerHo
       AlertTarget.Response response =
           endpoint.chatCompletionsApi().exchange(request.toString(), TIMEOUT, MAX_RESPONSE_BYTES);
       if (response.status() != 200) {
-        throw new FailureException("HTTP " + response.status() + advice(response.status()));
+        return Answer.failed("HTTP " + response.status() + advice(response.status()));
       }
       JsonNode json = JSON.readTree(response.body());
       JsonNode message = json.at("/choices/0/message");
       if (!message.isObject()) {
-        throw new FailureException("the response is not a chat completion; check --model-endpoint");
+        return Answer.failed("the response is not a chat completion; check --model-endpoint");
       }
       return new Answer(
           message.path("content").asText(""),
           Math.max(0, json.at("/usage/prompt_tokens").asInt()),
-          Math.max(0, json.at("/usage/completion_tokens").asInt()));
+          Math.max(0, json.at("/usage/completion_tokens").asInt()),
+          "");
     } catch (IOException e) {
-      throw new FailureException(AlertTarget.describe(e) + "; check --model-endpoint");
+      return Answer.failed(AlertTarget.describe(e) + "; check --model-endpoint");
     }
   }
 

@@ -30,7 +30,8 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
 
   /** The character without which a chat tool makes no link of an address. */
   private static final Pattern ADDRESS =
-      Pattern.compile("(?i):(?=//)|(?<=\\w)\\.(?=[a-z]{2,24}/|(com|net|org|io)(?!\\.?\\w))");
+      Pattern.compile(
+          "(?i):(?=//)|(?<=\\w)\\.(?=[a-z]{2,24}/|(com|net|org|io|dev|app|ai|co|xyz)(?!\\.?\\w))");
 
   private static final Pattern UNKNOWN = Pattern.compile("(?i)\\W*unknown(\\s*[^\\w\\s].*)?");
   private static final Pattern NUMBERS = Pattern.compile("\\b(\\d{1,3})(?:[-–](\\d{1,3}))?\\b");

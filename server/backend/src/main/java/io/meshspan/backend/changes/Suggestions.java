@@ -10,14 +10,12 @@ import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.diagnosis.support.Times;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,7 +73,7 @@ public final class Suggestions {
   private final Silences silences;
   private final Supplier<ChangeReports> reports;
   private final Optional<StateStore> store;
-  private final Map<Outcome, LongAdder> outcomes = new EnumMap<>(Outcome.class);
+  private final Map<Outcome, Long> outcomes = new ConcurrentHashMap<>();
   private final LongAdder inputTokens = new LongAdder();
   private final LongAdder outputTokens = new LongAdder();
   private final Set<Long> news = ConcurrentHashMap.newKeySet();
@@ -94,7 +92,6 @@ public final class Suggestions {
     this.silences = silences;
     this.reports = reports;
     this.store = store;
-    Stream.of(Outcome.values()).forEach(each -> outcomes.put(each, new LongAdder()));
   }
 
   /** The latest answer about an incident. */
@@ -106,7 +103,7 @@ public final class Suggestions {
     return state.incidents().stream().filter(each -> each.isAbout(incident)).findFirst();
   }
 
-  /** Returns the incidents that have got a new root cause since the last call. */
+  /** Returns the incidents that have a new root cause since the last call. */
   Set<Long> takeNews() {
     Set<Long> taken = Set.copyOf(news);
     news.removeAll(taken);
@@ -169,21 +166,24 @@ public final class Suggestions {
       return;
     }
     Optional<Asked> last = asked(incident);
-    Function<Optional<Suggestion>, Asked> asked =
-        answer ->
-            new Asked(
-                incident.id(),
-                last.map(Asked::requests).orElse(0) + 1,
-                now,
-                gistOf(incident),
-                answer);
+    int requests = last.map(Asked::requests).orElse(0) + 1;
+    Optional<Suggestion> before = last.flatMap(Asked::answer);
     // Counted first, so that neither a crash nor a report that fails repeats it.
     List<Long> withThis = Stream.concat(times.stream(), Stream.of(now)).toList();
-    Optional<Suggestion> before = last.flatMap(Asked::answer);
-    save(asked.apply(before), withThis, current.findings());
+    save(
+        new Asked(incident.id(), requests, now, gistOf(incident), before),
+        withThis,
+        current.findings());
     Optional<Suggestion> answer = ask(current.ofIncident(incident.id(), Optional.empty()));
-    if (answer.isPresent() && diagnosis.isLeader()) {
-      save(asked.apply(answer), withThis, current.findings());
+    if (answer.isEmpty() || !diagnosis.isLeader()) {
+      return;
+    }
+    try {
+      save(
+          new Asked(incident.id(), requests, now, gistOf(incident), answer),
+          withThis,
+          current.findings());
+    } finally { // the answer is in memory, even if it cannot be stored
       String rootCause = answer.get().rootCause();
       if (!rootCause.isEmpty() && !rootCause.equals(before.map(Suggestion::rootCause).orElse(""))) {
         news.add(incident.id());
@@ -193,27 +193,28 @@ public final class Suggestions {
 
   private Optional<Suggestion> ask(Changes changes) {
     LanguageModel asked = model.orElseThrow();
-    try {
-      LanguageModel.Answer answer = asked.ask(changes.prompt());
-      inputTokens.add(answer.inputTokens());
-      outputTokens.add(answer.outputTokens());
-      Optional<Suggestion> parsed = Suggestion.parse(asked.name(), answer.text(), changes.report());
-      outcomes
-          .get(
-              parsed
-                  .map(it -> it.rootCause().isEmpty() ? Outcome.UNKNOWN : Outcome.ANSWERED)
-                  .orElse(Outcome.DROPPED))
-          .increment();
+    LanguageModel.Answer answer = asked.ask(changes.prompt());
+    inputTokens.add(answer.inputTokens());
+    outputTokens.add(answer.outputTokens());
+    Optional<Suggestion> parsed = Suggestion.parse(asked.name(), answer.text(), changes.report());
+    Outcome outcome;
+    if (!answer.failure().isEmpty()) {
+      outcome = Outcome.FAILED;
       warn(
-          parsed.isPresent()
-              ? ""
-              : "Dropping an answer of the language model that cites no line of the report; choose a larger --model");
-      return parsed;
-    } catch (LanguageModel.FailureException e) {
-      outcomes.get(Outcome.FAILED).increment();
-      warn("A request to the language model at " + asked.endpoint() + " failed: " + e.getMessage());
-      return Optional.empty();
+          "A request to the language model at "
+              + asked.endpoint()
+              + " failed: "
+              + answer.failure());
+    } else if (parsed.isEmpty()) {
+      outcome = Outcome.DROPPED;
+      warn(
+          "Dropping an answer of the language model that cites no line of the report; use a more capable --model");
+    } else {
+      outcome = parsed.get().rootCause().isEmpty() ? Outcome.UNKNOWN : Outcome.ANSWERED;
+      lastWarning = "";
     }
+    outcomes.merge(outcome, 1L, Long::sum);
+    return parsed;
   }
 
   /** Also forgets the incidents that the diagnosis no longer has. */
@@ -226,9 +227,9 @@ public final class Suggestions {
     store.ifPresent(to -> to.write(StoredJson.write(state)));
   }
 
-  /** Logs a warning unless it is empty, or repeats the last one. */
+  /** Logs a warning unless it repeats the last one. */
   private void warn(String warning) {
-    if (!warning.isEmpty() && !warning.equals(lastWarning)) {
+    if (!warning.equals(lastWarning)) {
       LOG.warn(warning);
     }
     lastWarning = warning;
@@ -236,7 +237,7 @@ public final class Suggestions {
 
   /** The requests of this backend that had an outcome. */
   public long count(Outcome outcome) {
-    return outcomes.get(outcome).sum();
+    return outcomes.getOrDefault(outcome, 0L);
   }
 
   public long inputTokens() {

@@ -69,11 +69,26 @@ public final class RecordedChanges implements AutoCloseable {
       Optional<String> service,
       String format)
       throws IOException {
+    if (replay.size() == 0) {
+      throw new NoSuchElementException(
+          "There are no spans. Export them as JSON of OTLP, Jaeger or Zipkin.");
+    } else if (since.orElse(first) > last || until.orElse(last) < first) {
+      throw new NoSuchElementException(
+          "The spans are from %s to %s. Choose a time in that range."
+              .formatted(Instant.EPOCH.plusNanos(first), Instant.EPOCH.plusNanos(last)));
+    }
+    IncidentDescriber describer =
+        new IncidentDescriber(settings.kinds(), settings.rules(), Set.of());
+    ChangeReports reports = new ChangeReports(queries, replay.run(), describer, last);
+    SummaryJson summary = new SummaryJson(reports.findings(), replay.coverage(), replay.vitals());
     try {
       Changes changes =
-          incident
-              .map(id -> reports().ofIncident(id, service))
-              .orElseGet(() -> ofRange(since, until, cluster, service));
+          incident.isPresent()
+              ? reports.ofIncident(incident.get(), service)
+              : reports.ofRange(
+                  new TimeRange(since.orElse(first), until.orElse(last)),
+                  cluster.map(summary::meshOf).map(MeshId::new),
+                  service);
       return switch (format) {
         case "json" -> ChangesApi.toJson(changes);
         case "prompt" -> changes.prompt();
@@ -82,32 +97,6 @@ public final class RecordedChanges implements AutoCloseable {
     } catch (NotFoundException e) {
       throw new NoSuchElementException(e.getMessage(), e);
     }
-  }
-
-  private Changes ofRange(
-      Optional<Long> since,
-      Optional<Long> until,
-      Optional<String> cluster,
-      Optional<String> service) {
-    ChangeReports reports = reports();
-    if (since.orElse(first) > last || until.orElse(last) < first) {
-      throw new NotFoundException(
-          "The spans are from %s to %s. Choose a time between those."
-              .formatted(Instant.EPOCH.plusNanos(first), Instant.EPOCH.plusNanos(last)));
-    }
-    SummaryJson summary = new SummaryJson(reports.findings(), replay.coverage(), replay.vitals());
-    Optional<MeshId> mesh = cluster.map(summary::meshOf).map(MeshId::new);
-    return reports.ofRange(new TimeRange(since.orElse(first), until.orElse(last)), mesh, service);
-  }
-
-  private ChangeReports reports() {
-    if (replay.size() == 0) {
-      throw new NotFoundException(
-          "There are no spans. Export them as JSON of OTLP, Jaeger or Zipkin.");
-    }
-    IncidentDescriber describer =
-        new IncidentDescriber(settings.kinds(), settings.rules(), Set.of());
-    return new ChangeReports(queries, replay.run(), describer, last);
   }
 
   @Override

@@ -114,8 +114,8 @@ public interface SpanFields {
     return number >= 0 && number < 1e18 ? (long) number : ABSENT;
   }
 
-  /** Zipkin and Micrometer send numbers as strings. */
-  private static double decimalOf(AttributeValue value) {
+  /** Returns NaN unless it is a number. Zipkin and Micrometer send numbers as strings. */
+  static double decimalOf(AttributeValue value) {
     if (value instanceof AttributeValue.LongValue whole) {
       return (double) whole.value();
     } else if (value instanceof AttributeValue.DoubleValue real) {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The values of one attribute in a node's spans, oldest first, and how they leave the baseline. */
@@ -51,6 +52,8 @@ final class AttributeSeries {
   private static final double MIN_LAG = 200;
 
   private static final int MAX_PARTITIONS = 3;
+  private static final Pattern POSITION =
+      Pattern.compile("\\.((committed|end|index|height)$|offset\\.)");
 
   /**
    * A change of the attribute.
@@ -64,6 +67,7 @@ final class AttributeSeries {
   private final Declarations.Key key;
   private final long[] times;
   private final List<SpanFields> spans;
+  private final AttributeValue[] values;
   private final Window window;
 
   /** The indexes of the baseline's spans, and that of the range's first. */
@@ -76,6 +80,7 @@ final class AttributeSeries {
     this.times = times;
     this.spans = spans;
     this.window = window;
+    values = spans.stream().map(it -> it.get(key.name())).toArray(AttributeValue[]::new);
     start = (int) Arrays.stream(times).filter(each -> each < window.start).count();
     baseline = IntStream.range(0, start).filter(i -> window.isBaseline(times[i])).toArray();
   }
@@ -84,17 +89,17 @@ final class AttributeSeries {
   Optional<Shifted> shift(boolean isStatus) {
     if (baseline.length < (isStatus || key.isNumber() ? MIN_BASELINE : MIN_CONSTANT)
         || start == times.length
-        || spans.stream().allMatch(it -> Objects.equals(it.get(key.name()), value(0)))) {
+        || Arrays.stream(values).allMatch(it -> Objects.equals(it, values[0]))) {
       return Optional.empty();
     } else if (!key.isNumber()) {
       return state(isStatus ? MAX_TRANSITIONS : 0);
     }
     double[] numbers = new double[times.length];
-    Arrays.setAll(numbers, i -> Declarations.numberOf(value(i)));
+    Arrays.setAll(numbers, i -> Declarations.numberOf(values[i]));
     long rises = IntStream.range(1, times.length).filter(i -> numbers[i] > numbers[i - 1]).count();
     long earlyRises = countInBaseline(i -> numbers[i] > numbers[i - 1]);
     long earlyFalls = countInBaseline(i -> numbers[i] < numbers[i - 1]);
-    boolean isPosition = key.name().matches(".*\\.(committed|end|index|height)|.*\\.offset\\..*");
+    boolean isPosition = POSITION.matcher(key.name()).find();
     boolean isCount = key.type().equals("int") && key.unit().startsWith("{");
     boolean alwaysRises =
         earlyFalls == 0 && earlyRises > MAX_TRANSITIONS && 2 * rises > times.length;
@@ -111,28 +116,26 @@ final class AttributeSeries {
         : level(numbers);
   }
 
-  private AttributeValue value(int i) {
-    return spans.get(i).get(key.name());
-  }
-
   private long countInBaseline(IntPredicate differsFromPrevious) {
     return Arrays.stream(baseline).filter(i -> i > 0 && differsFromPrevious.test(i)).count();
   }
 
   /** A value that was steady, and then became another. The order of a list is no state. */
   private Optional<Shifted> state(int maxTransitions) {
-    Object[] values = new Object[times.length];
-    Arrays.setAll(
-        values,
-        i ->
-            value(i) instanceof AttributeValue.ArrayValue list
-                ? Set.copyOf(list.values())
-                : value(i));
-    IntPredicate isTransition = i -> !Objects.equals(values[i], values[i - 1]);
-    IntPredicate isOther = i -> !Objects.equals(values[i], values[start - 1]);
+    Object[] states =
+        Arrays.stream(values)
+            .map(
+                it -> it instanceof AttributeValue.ArrayValue list ? Set.copyOf(list.values()) : it)
+            .toArray();
+    IntPredicate isTransition = i -> !Objects.equals(states[i], states[i - 1]);
+    IntPredicate isOther = i -> !Objects.equals(states[i], states[start - 1]);
     IntSummaryStatistics others =
         IntStream.range(start, times.length).filter(isOther).summaryStatistics();
+    // The attribute of an operation that alternates, such as its topic, is no state.
+    boolean alternates =
+        values[start - 1] != null && others.getCount() <= others.getMax() - others.getMin();
     if (others.getCount() == 0
+        || (maxTransitions == 0 && alternates)
         || countInBaseline(isTransition)
             > Math.min(maxTransitions, baseline.length / MIN_BASELINE - 1)) {
       return Optional.empty();
@@ -141,10 +144,10 @@ final class AttributeSeries {
         Words.sequence(
             IntStream.range(start - 1, times.length)
                 .filter(i -> i < start || isTransition.test(i))
-                .mapToObj(i -> value(i) == null ? "none" : Words.value(value(i)))
+                .mapToObj(i -> values[i] == null ? "none" : Words.value(values[i]))
                 .toList());
     IntToDoubleFunction charted =
-        i -> key.isNumber() ? Declarations.numberOf(value(i)) : isOther.test(i) ? 1 : 0;
+        i -> key.isNumber() ? Declarations.numberOf(values[i]) : isOther.test(i) ? 1 : 0;
     return Optional.of(
         shifted(key.isNumber() ? "" : text, text, others.getMin(), others.getMax(), charted));
   }
@@ -152,7 +155,7 @@ final class AttributeSeries {
   /** A position that went back. */
   private Optional<Shifted> setback(double[] numbers) {
     for (int i = start, known = start - 1; i < times.length; i++) {
-      if (value(i) != null) {
+      if (values[i] != null) {
         if (numbers[i] < numbers[known] && partitionsOf(i).equals(partitionsOf(known))) {
           String text =
               "went back from " + key.amount(numbers[known]) + " to " + key.amount(numbers[i]);
@@ -165,7 +168,7 @@ final class AttributeSeries {
     return Optional.empty();
   }
 
-  /** A number that grew steadily, and then stood still or changed its pace. */
+  /** A number that grew steadily, and then stalled or changed its rate. */
   private Optional<Shifted> growth(double[] numbers) {
     Optional<Stretch> stall = stall(numbers);
     String where = "";
@@ -239,7 +242,9 @@ final class AttributeSeries {
       boolean isSame =
           Objects.equals(partitions, spans.get(i).get(AttributeNames.CONSUMER_GROUP_PARTITIONS));
       lists.add(
-          isSame && value(i) instanceof AttributeValue.ArrayValue list ? list.values() : List.of());
+          isSame && values[i] instanceof AttributeValue.ArrayValue list
+              ? list.values()
+              : List.of());
     }
     for (int p = 0; p < names.size(); p++) {
       double[] numbers = new double[times.length];
@@ -263,15 +268,20 @@ final class AttributeSeries {
     double[] before = Arrays.stream(baseline).mapToDouble(i -> numbers[i]).sorted().toArray();
     double floor = key.unit().equals("s") ? MIN_SECONDS : key.equals(ConsumerLag.KEY) ? MIN_LAG : 0;
     double high = FACTOR * Math.max(0, before[before.length - 1 - before.length / 20]) + floor;
+    // A shorter time or a smaller lag explains no problem.
     double low =
-        before[before.length / 20] / (key.unit().equals("By") ? SPACE_FACTOR : FACTOR) - floor;
+        floor > 0
+            ? 0
+            : before[before.length / 20] / (key.unit().equals("By") ? SPACE_FACTOR : FACTOR);
     double usual = before[before.length / 2];
     int first = -1;
     int last = -1;
-    int peak = start;
+    int peak = -1;
     for (int i = start, run = 0; i < numbers.length; i++) {
       run = numbers[i] > high || (numbers[i] < low && low > 0) ? run + 1 : 0;
-      peak = run > 0 && Math.abs(numbers[i] - usual) > Math.abs(numbers[peak] - usual) ? i : peak;
+      if (run > 0 && (peak < 0 || Math.abs(numbers[i] - usual) > Math.abs(numbers[peak] - usual))) {
+        peak = i;
+      }
       if (run >= MIN_RUN) {
         first = first < 0 ? i - run + 1 : first;
         last = i;
@@ -299,11 +309,11 @@ final class AttributeSeries {
       String same, String text, int first, int last, IntToDoubleFunction charted) {
     Supplier<Chart> chart =
         () -> {
-          float[] values = window.readings();
+          float[] readings = window.readings();
           for (int i = 0; i < times.length; i++) {
-            values[window.indexOf(times[i])] = (float) charted.applyAsDouble(i);
+            readings[window.indexOf(times[i])] = (float) charted.applyAsDouble(i);
           }
-          return window.chart(key.label(), i -> values[i]);
+          return window.chart(key.label(), i -> readings[i]);
         };
     return new Shifted(key.label() + same, key.label() + " " + text, first, last, chart);
   }

@@ -7,8 +7,8 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.protocols.ReportScan;
 import io.meshspan.query.runtime.RuntimeScan;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
-import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,11 +30,6 @@ import java.util.stream.Stream;
 
 /**
  * What differs in a time range from the time before it, and between peers.
- *
- * <pre>{@code
- * ChangeReport report = ChangeReport.of(queries.inMesh(mesh), ChangeQuery.of(range));
- * String text = report.text(ZoneOffset.UTC);
- * }</pre>
  *
  * @param mesh empty for all, like {@code service}
  * @param from the start of the baseline, and of the charts
@@ -83,12 +78,19 @@ public record ChangeReport(
           SpanNames.MESH_NODE_STOP,
           SpanNames.MESH_NODE_PAUSE);
 
-  /** Builds the report for the mesh of the queries, or for all meshes. */
-  public static ChangeReport of(QueryService queries, ChangeQuery query) {
-    ChangeScan scan = new ChangeScan(queries, query);
+  /**
+   * Builds the report for the mesh of the queries, or for all meshes.
+   *
+   * @param range must not end in the future, where every node would look silent
+   * @param incidents earlier times of trouble, which are left out of the baseline
+   */
+  public static ChangeReport of(
+      QueryService queries, TimeRange range, Optional<String> service, List<TimeRange> incidents) {
+    Window window = new Window(range, queries.earliestStart().orElse(Long.MAX_VALUE), incidents);
+    ChangeScan scan = new ChangeScan(queries, service, window);
     SettingChanges settings = new SettingChanges(scan);
-    OperationScan operations = new OperationScan(scan);
-    Collection<Operation> all = operations.read(name -> !REPORTS.names().contains(name), settings);
+    OperationScan operations = new OperationScan(scan, settings);
+    Collection<Operation> all = operations.read(name -> !REPORTS.names().contains(name));
     readReports(scan, settings);
     StateChanges.report(scan, operations.typedSpans());
     boolean isCounted = scan.hasTime();
@@ -97,14 +99,14 @@ public record ChangeReport(
     scan.facts.removeIf(each -> !isCounted && OF_ABSENCE.contains(each.type));
 
     Function<Node, String> names = scan.names();
-    List<Change> lines = new ArrayList<>(Lines.of(scan.facts, scan.window, names));
+    List<Change> lines = new ArrayList<>(Lines.of(scan.facts, window, names));
     List<String> summary = summaryOf(scan, shorten(lines));
     List<Change> numbered =
         IntStream.range(0, lines.size()).mapToObj(i -> lines.get(i).numbered(i + 1)).toList();
-    Window window = scan.window;
+
     return new ChangeReport(
         queries.mesh(),
-        query.service(),
+        service,
         window.from,
         window.start,
         window.end,
@@ -122,7 +124,7 @@ public record ChangeReport(
     RuntimeScan.Visitor visitor =
         (owner, span, fields) -> {
           long at = span.startEpochNanos();
-          Node node = scan.node(owner, fields.text(ProcessIdentity.NODE_ID), at);
+          Node node = scan.node(owner, span, fields);
           if (node == null) {
             return;
           }
@@ -183,27 +185,33 @@ public record ChangeReport(
     List<String> unobserved = new ArrayList<>();
     for (Source each : Source.values()) {
       Integer count = scan.unchanged.get(each);
+      if (!Collections.disjoint(changed, each.types)) {
+        continue;
+      }
       if (count == null) {
         unobserved.add(each.label);
-      } else if (count > 0
-          || (!each.types.isEmpty() && Collections.disjoint(changed, each.types))) {
+      } else if (count > 0 || !each.types.isEmpty()) {
         unchanged.add(each.label + (count > 0 ? " (" + count + ")" : ""));
       }
     }
     List<String> omitted =
         removed.entrySet().stream().map(it -> it.getValue() + " " + it.getKey().label()).toList();
-    List<String> summary = new ArrayList<>();
-    for (Map.Entry<String, List<String>> each :
-        List.of(
-            Map.entry("Unchanged: ", unchanged),
-            Map.entry("Not observed: ", unobserved),
-            Map.entry("Later lines left out: ", omitted))) {
-      if (!each.getValue().isEmpty()) {
-        summary.add(each.getKey() + String.join(", ", each.getValue()) + ".");
-      }
-    }
-    scan.notes.stream().limit(4).forEach(summary::add);
-    return summary;
+    return Stream.concat(
+            Stream.of(
+                sentence("Unchanged: ", unchanged, "."),
+                sentence("Not observed: ", unobserved, "."),
+                sentence("Later lines left out: ", omitted, "."),
+                sentence(
+                    "Some ",
+                    scan.truncated,
+                    " were not compared. Choose a service or a shorter range.")),
+            scan.notes.stream())
+        .filter(each -> !each.isEmpty())
+        .toList();
+  }
+
+  private static String sentence(String before, Collection<String> items, String after) {
+    return items.isEmpty() ? "" : before + String.join(", ", items) + after;
   }
 
   /** The report for receivers outside of the backend. */

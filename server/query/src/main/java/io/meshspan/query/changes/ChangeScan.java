@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.NodeDirectory;
@@ -27,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the sources of one report share: its scope, its nodes and its facts. Not thread-safe. */
 final class ChangeScan {
@@ -50,6 +54,9 @@ final class ChangeScan {
 
   /** What limits the report, as sentences. */
   final Set<String> notes = new LinkedHashSet<>();
+
+  /** What was too numerous to compare in full. */
+  final Set<String> truncated = new TreeSet<>();
 
   private final Optional<String> service;
   private final Deadline deadline;
@@ -78,12 +85,10 @@ final class ChangeScan {
     }
   }
 
-  ChangeScan(QueryService queries, ChangeQuery query) {
+  ChangeScan(QueryService queries, Optional<String> service, Window window) {
     this.queries = queries;
-    service = query.service();
-    window =
-        new Window(
-            query.range(), queries.earliestStart().orElse(Long.MAX_VALUE), query.incidents());
+    this.service = service;
+    this.window = window;
     declarations = queries.shared(Declarations.class, () -> new Declarations(queries.classifier()));
     deadline = new Deadline(queries.scanTime());
     if (window.start - window.from < Window.MIN_DATA) {
@@ -134,13 +139,14 @@ final class ChangeScan {
   /** Whether a table of a source has room for another entry. Notes it if not. */
   boolean hasRoom(int size, int limit, String what) {
     if (size >= limit) {
-      notes.add("Some " + what + " were not compared. Choose a service or a shorter range.");
+      truncated.add(what);
     }
     return size < limit;
   }
 
-  /** Returns null if there are too many nodes. The ID is the span's own, or "". */
-  Node node(Resource resource, String nodeId, long at) {
+  /** Returns the node of a span that has this resource, or null if there are too many nodes. */
+  Node node(Resource resource, SpanCursor span, SpanFields fields) {
+    String nodeId = fields.text(ProcessIdentity.NODE_ID);
     if (byResource.size() >= MAX_RESOURCES) {
       byResource.clear();
     }
@@ -150,7 +156,7 @@ final class ChangeScan {
             nodeId,
             any -> {
               ProcessIdentity process = queries.nodes().processOf(resource);
-              queries.nodes().add(process, nodeId, at, at);
+              queries.nodes().add(process, nodeId, span.startEpochNanos(), span.startEpochNanos());
               return nodes.computeIfAbsent(
                   queries.nodes().keyOf(process, nodeId),
                   key ->
@@ -182,6 +188,11 @@ final class ChangeScan {
   /** Notes that a source has data, and counts its subjects that are unchanged. */
   void observed(Source source, int unchangedSubjects) {
     unchanged.merge(source, unchangedSubjects, Integer::sum);
+  }
+
+  /** Keeps the order of the groups' first items. */
+  static <T, K> Map<K, List<T>> grouped(Stream<T> all, Function<T, K> key) {
+    return all.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 
   /** Names the nodes. Call it once all are known. */

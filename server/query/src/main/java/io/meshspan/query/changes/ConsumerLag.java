@@ -2,6 +2,7 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.query.changes.TypedSpans.Sample;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
@@ -23,22 +24,25 @@ final class ConsumerLag {
   private final Map<Partition, TreeMap<Long, Long>> ends = new HashMap<>();
 
   /** Adds a {@code consumer_group.log_status}. */
-  void addEnds(MeshId mesh, long at, SpanFields log) {
+  void addEnds(Sample status) {
+    SpanFields log = status.fields();
     List<String> names = log.texts(AttributeNames.CONSUMER_GROUP_PARTITIONS);
     long[] offsets = log.numbers(AttributeNames.CONSUMER_GROUP_OFFSETS_END, names.size());
     for (int i = 0; i < offsets.length; i++) {
-      ends.computeIfAbsent(new Partition(mesh, names.get(i)), any -> new TreeMap<>())
-          .put(at, offsets[i]);
+      ends.computeIfAbsent(new Partition(status.node().mesh, names.get(i)), any -> new TreeMap<>())
+          .put(status.at(), offsets[i]);
     }
   }
 
   /** Returns a {@code consumer_group.status} with its lag, from the last ends before it. */
-  SpanFields withLag(MeshId mesh, long at, SpanFields group) {
+  SpanFields withLag(Sample status) {
+    SpanFields group = status.fields();
+    long at = status.at();
     List<String> names = group.texts(AttributeNames.CONSUMER_GROUP_PARTITIONS);
     long[] committed = group.numbers(AttributeNames.CONSUMER_GROUP_OFFSETS_COMMITTED, names.size());
     List<AttributeValue> lags = new ArrayList<>();
     for (int i = 0; i < committed.length; i++) {
-      TreeMap<Long, Long> known = ends.get(new Partition(mesh, names.get(i)));
+      TreeMap<Long, Long> known = ends.get(new Partition(status.node().mesh, names.get(i)));
       Map.Entry<Long, Long> end = known == null || committed[i] < 0 ? null : known.floorEntry(at);
       lags.add(
           new AttributeValue.LongValue(

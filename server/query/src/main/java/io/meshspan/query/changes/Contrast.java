@@ -22,10 +22,10 @@ final class Contrast {
   /** These say that a span failed or was slow, or differ for each span. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "(thread|exception|error|code|otel)\\..*|runtime\\.span\\.cpu_time|.*(status_code|\\.port"
+          "(thread|exception|error|code|otel)\\..*|runtime\\.span\\.cpu_time|mesh\\.node\\.id|.*(status_code|\\.port"
               + "|\\.index|\\.offset(\\..*)?|\\.height|\\.nonce|\\.number|\\.round|\\.generation)");
 
-  /** A value that half of the usual spans have is on this many examples once in 64 tries. */
+  /** A value that half of the usual spans have is on this many with a probability of 1 in 64. */
   private static final int MIN_EXAMPLES = 6;
 
   /** The medians of a number must differ by this factor. */
@@ -40,14 +40,14 @@ final class Contrast {
   /** A report goes into alerts and prompts, so it names these attributes without their values. */
   private static final Pattern PERSONAL =
       Pattern.compile(
-          "(?i).*(user(?!_agent)|session|client\\.(address|ip)|client_ip|peer\\.addr|header|parameter|url\\.query|mail|phone|token|secret|password|key).*");
+          "(?i).*(user(?!_agent)|session|client\\.(address|ip)|client_ip|peer\\.(addr|ip)|source\\.address|auth|cookie|header|parameter|url\\.query|mail|phone|token|secret|password|key).*");
 
   private static final String CHILDREN = "child spans";
   private static final int MAX_DIFFERENCES = 3;
 
   private Contrast() {}
 
-  /** For example {@code tenant.id=acme, 40 child spans (before: 2)}; "" if nothing differs. */
+  /** For example {@code tenant.id=acme, child spans=40 (before: 2)}; "" if nothing differs. */
   static String of(List<Example> shifted, List<Example> usual) {
     if (shifted.isEmpty() || usual.size() < MIN_EXAMPLES) {
       return "";
@@ -122,7 +122,7 @@ final class Contrast {
   private static double median(List<AttributeValue> values) {
     double[] numbers =
         values.stream()
-            .mapToDouble(it -> ((SpanFields) any -> it).decimal(""))
+            .mapToDouble(SpanFields::decimalOf)
             .filter(Double::isFinite)
             .sorted()
             .toArray();

@@ -8,7 +8,6 @@ import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +27,11 @@ final class Declarations {
           ".*\\.((peer|follower|broker|next_hop|group|client)\\.id|(group|table|model)\\.name|client\\.user|directory"
               + "|controller)");
 
-  /** Positions in other lists, and IDs that no reader can use. */
+  /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
       Pattern.compile(
           "mesh\\.(node\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol"
-              + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.epoch_start)");
+              + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.(?!end|committed).*)");
 
   /** An attribute of a span. */
   record Key(String name, String label, String type, String unit, boolean isSubject) {
@@ -107,7 +106,7 @@ final class Declarations {
     return events.keySet();
   }
 
-  /** For example {@code (follower.id n2)}; "" if the span has no subject. */
+  /** For example {@code (follower.id=n2)}; "" if the span has no subject. */
   String subjectOf(String name, SpanFields fields) {
     StringJoiner subject = new StringJoiner(", ", "(", ")").setEmptyValue("");
     for (Key key : keysOf(name)) {
@@ -117,21 +116,6 @@ final class Declarations {
       }
     }
     return subject.toString();
-  }
-
-  /** Copies the declared attributes, so that they outlive the visit of their span. */
-  SpanFields copyOf(String name, SpanFields fields) {
-    List<Key> keys = keysOf(name);
-    AttributeValue[] values = new AttributeValue[keys.size()];
-    Arrays.setAll(values, i -> fields.get(keys.get(i).name()));
-    return key -> {
-      for (int i = 0; i < values.length; i++) {
-        if (keys.get(i).name().equals(key)) {
-          return values[i];
-        }
-      }
-      return null;
-    };
   }
 
   /** The attributes of typed spans or events, without their subject. */
@@ -166,7 +150,7 @@ final class Declarations {
     if (value instanceof AttributeValue.ArrayValue array) {
       return array.values().stream().mapToDouble(Declarations::numberOf).max().orElse(0);
     }
-    double number = ((SpanFields) any -> value).decimal("");
+    double number = SpanFields.decimalOf(value);
     return Double.isFinite(number) ? number : 0;
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Finds what the agent reports again and again while it lasts: blocked threads, shortages, stalled
+ * Finds the conditions that the agent reports repeatedly: blocked threads, shortages, stalled
  * connections, unusual counters and unfinished spans.
  */
 final class EpisodeChanges {
@@ -152,7 +152,7 @@ final class EpisodeChanges {
           case EnumValues.RUNTIME_TCP_SIGN_ZERO_WINDOW ->
               address + " has stopped reading (TCP zero window)";
           case EnumValues.RUNTIME_TCP_SIGN_CONNECTING ->
-              "attempts to connect to " + address + " get no answer";
+              "connection attempts to " + address + " get no response";
           default -> "bytes sent to " + address + " stay unacknowledged";
         };
     long since = span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_TCP_AGE));

@@ -11,7 +11,6 @@ import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
-import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -109,7 +108,7 @@ final class Examples {
     SpanFields fields = operations.columns().fieldsOf(span);
     SeriesKey series = span.series();
     long at = span.startEpochNanos();
-    Node node = scan.node(series.resource(), fields.text(ProcessIdentity.NODE_ID), at);
+    Node node = scan.node(series.resource(), span, fields);
     Place place = operations.find(node, series.name(), series.kind(), fields);
     if (place == null) {
       return;
@@ -187,14 +186,10 @@ final class Examples {
   private static Optional<Shift> originOf(
       Shift shift, int span, TraceTree tree, List<List<Shift>> shiftsOfSpans) {
     Map<Shift, Long> nanos = new LinkedHashMap<>();
-    if (shift.type != ChangeType.FAILING && shift.type != ChangeType.SLOWER) {
+    if (!shift.isDegradation()) {
       for (int i = tree.parent(span); i != TraceTree.NONE; i = tree.parent(i)) {
         shiftsOfSpans.get(i).stream()
-            .filter(
-                it ->
-                    it.isDrop() == shift.isDrop()
-                        && it.type != ChangeType.FAILING
-                        && it.type != ChangeType.SLOWER)
+            .filter(it -> it.isDrop() == shift.isDrop() && !it.isDegradation())
             .forEach(it -> nanos.put(it, 0L));
       }
       return nanos.keySet().stream().filter(it -> !it.equals(shift)).findFirst();
@@ -205,8 +200,7 @@ final class Examples {
       if (tree.parent(i) != TraceTree.NONE && below.get(tree.parent(i))) {
         below.set(i);
         for (Shift each : shiftsOfSpans.get(i)) {
-          if (!each.equals(shift)
-              && (each.type == ChangeType.FAILING || each.type == ChangeType.SLOWER)) {
+          if (!each.equals(shift) && each.isDegradation()) {
             nanos.merge(each, tree.span(i).durationNanos(), Long::sum);
           }
         }

@@ -56,29 +56,22 @@ final class Lines {
     }
   }
 
-  private final Window window;
-  private final Function<Node, String> names;
-
-  private Lines(Window window, Function<Node, String> names) {
-    this.window = window;
-    this.names = names;
-  }
+  private Lines() {}
 
   /** Returns lines that all have the number 0. */
   static List<Change> of(List<Fact> facts, Window window, Function<Node, String> names) {
-    Lines lines = new Lines(window, names);
-    Map<List<Object>, List<Fact>> alike = new LinkedHashMap<>();
-    for (Fact each :
+    // What began earlier and ended early in the range belongs to an earlier problem.
+    Stream<Fact> sorted =
         facts.stream()
-            .filter(it -> !lines.isLeftOver(it))
-            .sorted(BY_ONSET.thenComparing(it -> names.apply(it.node)))
-            .toList()) {
-      alike.computeIfAbsent(List.of(each.type, each.key), any -> new ArrayList<>()).add(each);
-    }
+            .filter(
+                it ->
+                    it.at >= window.start - window.step
+                        || it.until.map(end -> end - window.start >= READ_TOGETHER).orElse(true))
+            .sorted(BY_ONSET.thenComparing(it -> names.apply(it.node)));
     List<List<Item>> bundles = new ArrayList<>();
     Map<List<Object>, List<Item>> open = new HashMap<>();
-    for (List<Fact> same : alike.values()) {
-      Item item = lines.merge(same);
+    for (List<Fact> same : ChangeScan.grouped(sorted, it -> List.of(it.type, it.key)).values()) {
+      Item item = merge(same, names);
       ChangeType type = item.fact().type;
       List<Object> key = List.of(type, item.onsets().keySet());
       List<Item> bundle = open.get(key);
@@ -93,16 +86,10 @@ final class Lines {
       }
       bundle.add(item);
     }
-    return bundles.stream().map(lines::line).toList();
+    return bundles.stream().map(it -> line(it, window)).toList();
   }
 
-  /** Whether it is the end of something earlier. */
-  private boolean isLeftOver(Fact fact) {
-    return fact.at < window.start - window.step
-        && fact.until.filter(end -> end - window.start < READ_TOGETHER).isPresent();
-  }
-
-  private Item merge(List<Fact> same) {
+  private static Item merge(List<Fact> same, Function<Node, String> names) {
     Map<String, Long> onsets = new LinkedHashMap<>();
     same.forEach(each -> onsets.putIfAbsent(names.apply(each.node), each.at));
     Fact fact =
@@ -110,17 +97,15 @@ final class Lines {
             .filter(each -> each.node.equals(same.get(0).node))
             .max(Comparator.comparingDouble(each -> each.weight))
             .orElseThrow();
-    boolean hasEnded = same.stream().allMatch(each -> each.until.isPresent());
-    return new Item(
-        fact,
-        onsets,
-        same.stream()
-            .flatMap(each -> each.until.stream())
-            .max(Long::compare)
-            .filter(any -> hasEnded));
+    return new Item(fact, onsets, lastEnd(same.stream().map(it -> it.until)));
   }
 
-  private Change line(List<Item> bundle) {
+  /** Empty if any of them lasts. */
+  private static Optional<Long> lastEnd(Stream<Optional<Long>> ends) {
+    return ends.reduce((a, b) -> a.flatMap(x -> b.map(y -> Math.max(x, y)))).orElseThrow();
+  }
+
+  private static Change line(List<Item> bundle, Window window) {
     Item first = bundle.get(0);
     ChangeType type = first.fact().type;
     int limit = type == ChangeType.LOGGED || type == ChangeType.HANGING ? MAX_MESSAGES : MAX_ITEMS;
@@ -135,14 +120,11 @@ final class Lines {
             .map(each -> each.fact().text)
             .toList();
     Fact shown = heaviest.get(0).fact();
-    boolean hasEnded = bundle.stream().allMatch(each -> each.until().isPresent());
+
     return new Change(
         0,
         Optional.of(first.at()).filter(it -> it != Fact.STANDING),
-        bundle.stream()
-            .flatMap(each -> each.until().stream())
-            .max(Long::compare)
-            .filter(any -> hasEnded),
+        lastEnd(bundle.stream().map(Item::until)),
         type,
         List.copyOf(first.onsets().keySet()),
         where(first),

@@ -19,11 +19,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -63,8 +63,11 @@ final class OperationChanges {
           .filter(each -> !isReportedElsewhere(each, scan) && !isPartOfFailure(each, own))
           .forEach(shifts::add);
     }
+    // New operations can be numerous, and must not displace failures.
     shifts.sort(
-        Comparator.comparing((Shift it) -> it.type).thenComparingInt(it -> it.stretch.from()));
+        Comparator.comparing((Shift it) -> it.type == ChangeType.NEW)
+            .thenComparing(it -> it.type)
+            .thenComparingInt(it -> it.stretch.from()));
     if (!scan.hasRoom(shifts.size() - 1, MAX_SHIFTS, "operations")) {
       shifts.subList(MAX_SHIFTS, shifts.size()).clear();
     }
@@ -94,21 +97,13 @@ final class OperationChanges {
   }
 
   private void report() {
-    Map<Shift, List<Shift>> followers = new LinkedHashMap<>();
-    for (Shift each : choices.keySet()) {
-      followers.computeIfAbsent(rootOf(each), any -> new ArrayList<>()).add(each);
-    }
-    Map<Shift, Reason> reasons = new HashMap<>();
-    Map<List<Object>, List<Shift>> alike = new LinkedHashMap<>();
-    for (Shift each :
-        followers.keySet().stream().sorted(Comparator.comparingLong(this::onset)).toList()) {
-      Reason reason = reasons.computeIfAbsent(each, this::reasonOf);
-      boolean isMerged = each.type == ChangeType.FAILING || each.type == ChangeType.SLOWER;
-      alike
-          .computeIfAbsent(
-              isMerged ? sameAs(each, reason) : List.of(each), any -> new ArrayList<>())
-          .add(each);
-    }
+    Map<Shift, List<Shift>> followers = ChangeScan.grouped(choices.keySet().stream(), this::rootOf);
+    Map<Shift, Reason> reasons =
+        followers.keySet().stream().collect(Collectors.toMap(it -> it, this::reasonOf));
+    Map<Object, List<Shift>> alike =
+        ChangeScan.grouped(
+            followers.keySet().stream().sorted(Comparator.comparingLong(this::onset)),
+            it -> it.isDegradation() ? sameAs(it, reasons.get(it)) : it);
     for (List<Shift> same : alike.values()) {
       List<Shift> others = new ArrayList<>();
       same.forEach(each -> others.addAll(followers.get(each)));
@@ -174,22 +169,22 @@ final class OperationChanges {
     Shift shift = same.get(0);
     Choice choice = choices.get(shift);
     String contrast = shift.isDrop() ? "" : Contrast.of(choice.shifted, choice.usual);
-    boolean isRate = shift.type != ChangeType.FAILING && shift.type != ChangeType.SLOWER;
+    String relation = shift.isDegradation() ? ". Also in its callers: " : ", with its child spans ";
     String text =
         title(shift)
             + figures(shift)
             + reason.text()
             + (contrast.isEmpty() ? "" : ", with " + contrast)
             + names(". Likewise: ", same.subList(1, same.size()), shift)
-            + names(
-                isRate ? ", with its child spans " : ". Also in its callers: ", followers, shift);
+            + names(relation, followers, shift);
+    Stretch whole = same.stream().map(it -> it.stretch).reduce(shift.stretch, Stretch::union);
     Set<Node> named = new HashSet<>();
     for (Shift each : same) {
       for (Node node : each.nodes) {
         if (named.add(node)) {
           Fact fact =
               scan.add(shift.type, shift, node, onset(each, node), text)
-                  .until(shift.stretch.until(window))
+                  .until(whole.until(window))
                   .chart(() -> chart(shift))
                   .weight(
                       followers.size() + (shift.operation.key.kind() == SpanKind.CLIENT ? 0 : 0.5));
@@ -203,22 +198,13 @@ final class OperationChanges {
   }
 
   private String title(Shift shift) {
-    String target =
-        choices.get(shift).shifted.stream()
-            .limit(1)
-            .flatMap(it -> CallTarget.of(it.span()).stream())
+    return shift.operation.title()
+        + choices.get(shift).shifted.stream()
+            .findFirst()
+            .flatMap(it -> CallTarget.of(it.span()))
             .filter(it -> it.type() == CallTarget.Type.DATABASE)
-            .map(
-                it ->
-                    " ("
-                        + CodeNames.line(
-                            it.address().isEmpty()
-                                ? it.name()
-                                : it.name().replace(it.address(), ""),
-                            60)
-                        + ")")
-            .collect(Collectors.joining());
-    return shift.operation.title() + target;
+            .map(it -> " (" + CodeNames.line(it.name().replace(it.address(), ""), 60) + ")")
+            .orElse("");
   }
 
   private static String names(String prefix, List<Shift> shifts, Shift lead) {
@@ -344,7 +330,7 @@ final class OperationChanges {
   }
 
   private static Optional<Reason> activityOf(List<Example> examples) {
-    Map<String, Double> shares = new HashMap<>();
+    Map<String, Double> shares = new TreeMap<>(Comparator.reverseOrder());
     Map<String, Reason> reasons = new HashMap<>();
     double selfShare = 0;
     for (Example example : examples) {
@@ -363,23 +349,14 @@ final class OperationChanges {
             BinaryOperator.maxBy(Comparator.comparingInt(it -> it.text().length())));
       }
     }
-    Optional<Reason> sampled =
-        shares.entrySet().stream()
-            .max(Map.Entry.<String, Double>comparingByValue().thenComparing(Map.Entry::getKey))
-            .filter(it -> it.getValue() >= MIN_ACTIVITY_SHARE)
-            .map(
-                it -> {
-                  Reason reason = reasons.get(it.getKey());
-                  String text =
-                      ", "
-                          + Amounts.percent(Math.min(1, it.getValue()))
-                          + " of the time "
-                          + reason.text();
-                  return new Reason(reason.key(), text, reason.example(), reason.stack());
-                });
-    boolean hasChildren = examples.stream().anyMatch(each -> each.children() > 0);
+    String top = shares.keySet().stream().max(Comparator.comparing(shares::get)).orElse("");
+    if (shares.getOrDefault(top, 0.0) >= MIN_ACTIVITY_SHARE) {
+      Reason it = reasons.get(top);
+      String share = ", " + Amounts.percent(Math.min(1, shares.get(top))) + " of the time ";
+      return Optional.of(new Reason(top, share + it.text(), it.example(), it.stack()));
+    }
     String self = ", " + Amounts.percent(selfShare) + " self time";
-    return sampled.or(
-        () -> Optional.of(new Reason("", self, Optional.empty(), "")).filter(any -> hasChildren));
+    return Optional.of(new Reason("", self, Optional.empty(), ""))
+        .filter(any -> examples.stream().anyMatch(it -> it.children() > 0));
   }
 }

@@ -3,11 +3,11 @@ package io.meshspan.query.changes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SeriesKey;
+import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
-import io.meshspan.store.node.ProcessIdentity;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +38,7 @@ final class OperationScan {
   record Place(Operation operation, Node node, Operation.Series series) {}
 
   private final ChangeScan scan;
+  private final SettingChanges settings;
   private final Window window;
   private final SpanColumns columns;
   private final Map<Operation.Key, Operation> operations = new LinkedHashMap<>();
@@ -47,7 +48,8 @@ final class OperationScan {
   /** These lack a part of their baseline, so a further series of them would look new. */
   private final Set<String> refused = new HashSet<>();
 
-  OperationScan(ChangeScan scan) {
+  OperationScan(ChangeScan scan, SettingChanges settings) {
+    this.settings = settings;
     this.scan = scan;
     window = scan.window;
     columns =
@@ -58,44 +60,43 @@ final class OperationScan {
   }
 
   /** Also counts the spans of each node, and passes the resources of nodes to the settings. */
-  Collection<Operation> read(Predicate<String> names, SettingChanges settings) {
-    SpanGrouping grouping = new SpanGrouping(window.from, window.step, true, true);
-    for (TimeRange part :
-        List.of(
-            new TimeRange(window.from, Math.max(window.from, window.start - 1)), window.range())) {
-      scan.queries.sum(
-          columns.projection(part, scan.named(names)),
-          grouping,
-          scan.inTime(
-              spans -> {
-                SpanFields fields = columns.fieldsOf(spans);
-                SeriesKey series = spans.series();
-                long at = spans.startEpochNanos();
-                Node node = scan.node(series.resource(), fields.text(ProcessIdentity.NODE_ID), at);
-                if (node == null) {
-                  return;
-                }
-                int step = window.indexOf(at);
-                node.add(step, at, spans.count());
-                if (scan.declarations.isTyped(series.name())) {
-                  typedSpans.merge(series.name(), spans.count(), Long::sum);
-                }
-                settings.addVersion(node, series.resource(), at);
-                Place place =
-                    add(
-                        node,
-                        series.name(),
-                        series.kind(),
-                        fields,
-                        step < window.first ? MAX_BASELINE_SERIES : MAX_SERIES);
-                if (place != null) {
-                  place
-                      .operation()
-                      .add(place.series(), spans, step, isFailed(series.status(), fields), window);
-                }
-              }));
-    }
+  Collection<Operation> read(Predicate<String> names) {
+    Predicate<String> operationNames = names.and(it -> !scan.declarations.isStatus(it));
+    sum(
+        columns,
+        new TimeRange(window.from, Math.max(window.from, window.start - 1)),
+        operationNames);
+    sum(columns, window.range(), operationNames);
+    // Statuses are only counted. Their subjects would multiply the groups.
+    sum(new SpanColumns(Stream.of()), window.whole(), names.and(scan.declarations::isStatus));
     return operations.values();
+  }
+
+  private void sum(SpanColumns keys, TimeRange range, Predicate<String> names) {
+    scan.queries.sum(
+        keys.projection(range, scan.named(names)),
+        new SpanGrouping(window.from, window.step, true, true),
+        scan.inTime(spans -> add(spans, keys.fieldsOf(spans))));
+  }
+
+  private void add(SpanCursor spans, SpanFields fields) {
+    SeriesKey series = spans.series();
+    Node node = scan.node(series.resource(), spans, fields);
+    if (node == null) {
+      return;
+    }
+    long at = spans.startEpochNanos();
+    int step = window.indexOf(at);
+    node.add(step, at, spans.count());
+    settings.addVersion(node, series.resource(), at);
+    if (scan.declarations.isTyped(series.name())) {
+      typedSpans.merge(series.name(), spans.count(), Long::sum);
+    }
+    int limit = step < window.first ? MAX_BASELINE_SERIES : MAX_SERIES;
+    Place place = placeOf(node, series.name(), series.kind(), fields, limit);
+    if (place != null) {
+      place.operation().add(place.series(), spans, step, isFailed(series.status(), fields), window);
+    }
   }
 
   SpanColumns columns() {
@@ -112,7 +113,7 @@ final class OperationScan {
   }
 
   /** Returns null for a status, and if there are too many operations. */
-  private Place add(Node node, String name, SpanKind kind, SpanFields fields, int limit) {
+  private Place placeOf(Node node, String name, SpanKind kind, SpanFields fields, int limit) {
     Place known = find(node, name, kind, fields);
     if (known != null || scan.declarations.isStatus(name) || refused.contains(name)) {
       return known;

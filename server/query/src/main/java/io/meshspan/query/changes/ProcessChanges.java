@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -78,18 +77,17 @@ final class ProcessChanges {
   }
 
   private void reportEvents(Node node, List<ProcessEvent> events) {
-    Map<String, List<ProcessEvent>> alike = new LinkedHashMap<>();
+
     for (int i = 0; i < events.size(); i++) {
       ProcessEvent each = events.get(i);
       long next = i + 1 < events.size() ? events.get(i + 1).at() : window.end;
       long until = isStart(each) ? each.at() + Launch.STARTING : Math.max(each.at(), next);
       node.absences.add(new TimeRange(each.at(), until));
-      if (each.at() >= window.start) {
-        alike
-            .computeIfAbsent(each.title() + Words.masked(each.detail()), any -> new ArrayList<>())
-            .add(each);
-      }
     }
+    Map<String, List<ProcessEvent>> alike =
+        ChangeScan.grouped(
+            events.stream().filter(it -> it.at() >= window.start),
+            it -> it.title() + Words.masked(it.detail()));
     alike.forEach(
         (key, all) -> {
           ProcessEvent first = all.get(0);

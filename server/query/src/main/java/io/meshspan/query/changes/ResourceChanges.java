@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the resources whose use has grown, or whose limit has changed. */
+/** Finds the resources whose use has grown. */
 final class ResourceChanges {
   /** Use varies by less in a steady process. */
   private static final double FACTOR = 1.5;
@@ -83,23 +83,6 @@ final class ResourceChanges {
             .findFirst();
     String text =
         usual.title() + ": " + usual.amount((double) usual.used()) + " → " + peak.use().figures();
-    if (onset.isEmpty()) {
-      long usualLimit = before.get(before.size() - 1).limit();
-      onset =
-          now.stream()
-              .filter(
-                  it ->
-                      it.use().limit() > 0
-                          && FACTOR * (double) it.use().limit() < (double) usualLimit)
-              .findFirst();
-      text =
-          "limit of "
-              + usual.title()
-              + ": "
-              + usual.amount((double) usualLimit)
-              + " → "
-              + usual.amount((double) onset.orElse(peak).use().limit());
-    }
     // The key is that of a shortage of the resource, so that the two are one line.
     String same = "process use " + key.resource();
     if (onset.isPresent()) {

@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
 /** Finds the settings and versions that have changed, or that differ from those of peers. */
 final class SettingChanges {
   private static final int MAX_VALUES = 300_000;
-  private static final int MAX_LISTENERS = 10_000;
+
+  /** Of each node, the latest processes whose addresses are kept. */
+  private static final int MAX_PROCESSES = 10;
+
   private static final String HIDDEN = "a hidden value";
   private static final String LIBRARY = "library ";
 
@@ -40,8 +43,6 @@ final class SettingChanges {
   private record Sent(
       Node node, String launch, boolean isYoung, SettingsReport report, TraceId trace) {}
 
-  private record Listening(Node node, List<String> addresses) {}
-
   private record History(String name, Sent first, List<String> values) {}
 
   private final ChangeScan scan;
@@ -49,8 +50,8 @@ final class SettingChanges {
   private final List<Sent> reports = new ArrayList<>();
   private int values;
 
-  /** The start of the latest process that had each set of addresses. */
-  private final Map<Listening, Long> listeners = new HashMap<>();
+  /** The addresses of each process, by its start. */
+  private final Map<Node, TreeMap<Long, List<String>>> listeners = new HashMap<>();
 
   /** For each service and version, the times of each node's spans. */
   private final Map<List<Object>, Map<String, Map<Node, LongSummaryStatistics>>> versions =
@@ -80,42 +81,26 @@ final class SettingChanges {
             .filter(it -> !CHOSEN_PORT.matcher(it).matches())
             .sorted()
             .toList();
-    if (!addresses.isEmpty() && scan.hasRoom(listeners.size(), MAX_LISTENERS, "addresses")) {
-      long started =
-          span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_UPTIME));
-      listeners.merge(new Listening(node, addresses), started, Math::max);
+    long started =
+        span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_UPTIME));
+    TreeMap<Long, List<String>> own = listeners.computeIfAbsent(node, any -> new TreeMap<>());
+    // A process opens its ports one by one.
+    own.merge(started - started % Window.SECOND, addresses, (a, b) -> a.size() > b.size() ? a : b);
+    if (own.size() > MAX_PROCESSES) {
+      own.pollFirstEntry();
     }
   }
 
-  /** A process opens its ports one by one, so only an address that replaces another counts. */
-  private void reportListeners() {
-    Map<Node, List<String>> before = new HashMap<>();
-    listeners.entrySet().stream()
-        .sorted(
-            Map.Entry.<Listening, Long>comparingByValue()
-                .thenComparing(it -> it.getKey().addresses().size()))
-        .forEach(
-            each -> {
-              List<String> now = each.getKey().addresses();
-              List<String> old = before.put(each.getKey().node(), now);
-              if (old != null
-                  && each.getValue() >= scan.window.start
-                  && !old.containsAll(now)
-                  && !now.containsAll(old)) {
-                String text =
-                    "listening addresses: "
-                        + Words.list(old, 3, ", ")
-                        + " → "
-                        + Words.list(now, 3, ", ");
-                scan.add(
-                        ChangeType.SETTING,
-                        "listeners",
-                        each.getKey().node(),
-                        each.getValue(),
-                        text)
-                    .weight(2);
-              }
-            });
+  private void reportListeners(Node node, TreeMap<Long, List<String>> byStart) {
+    for (long at : byStart.tailMap(scan.window.start).keySet()) {
+      List<String> now = byStart.get(at);
+      List<String> old = byStart.lowerKey(at) == null ? now : byStart.lowerEntry(at).getValue();
+      if (!old.containsAll(now) && !now.containsAll(old)) {
+        String text = Words.list(old, 3, ", ") + " → " + Words.list(now, 3, ", ");
+        scan.add(ChangeType.SETTING, "listeners", node, at, "listening addresses: " + text)
+            .weight(2);
+      }
+    }
   }
 
   void addVersion(Node node, Resource resource, long at) {
@@ -132,7 +117,7 @@ final class SettingChanges {
 
   void report() {
     versions.values().forEach(this::reportVersions);
-    reportListeners();
+    listeners.forEach(this::reportListeners);
     reports.sort(Comparator.comparingLong(each -> each.report().at()));
     Map<Node, NodeSettings> nodes = new LinkedHashMap<>();
     Map<String, Node> launched = new HashMap<>();

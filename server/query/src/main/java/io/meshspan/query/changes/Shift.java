@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** A stretch in which an operation fails, is slow, or has another rate, on some of its nodes. */
 final class Shift {
-  /** Chance reaches this log-likelihood ratio once in 8,000 tries. */
+  /** A log-likelihood ratio with a false-positive rate of about 1 in 8,000. */
   private static final double MIN_SCORE = 9;
 
   /** The scores look for these multiples of the baseline, and find about half of them too. */
@@ -31,7 +31,7 @@ final class Shift {
   /** This many failures are a change for an operation that had none. */
   private static final int MIN_FAILURES = 3;
 
-  /** A shorter slowdown is a hiccup, unless it goes on, or its spans take this long. */
+  /** A shorter slowdown is transient, unless it goes on, or its spans take this long. */
   private static final double MIN_SECONDS = 10;
 
   private static final double LONG_SPAN_SECONDS = 1;
@@ -172,7 +172,9 @@ final class Shift {
   private static Optional<Stretch> rate(float[] counts, double factor, Window window, int settled) {
     double[] before = sinceFirst(counts, window);
     double mean = Arrays.stream(before).average().orElse(0);
-    if (mean == 0 || window.seconds(before.length) < MIN_SECONDS) {
+    // A single burst is no rate from which to fall.
+    if (Arrays.stream(before).filter(it -> it > 0).count() < (factor > 1 ? 1 : Stretch.MIN_EVENTS)
+        || window.seconds(before.length) < MIN_SECONDS) {
       return Optional.empty();
     }
     // Requests come in bursts, which a Poisson process does not.
@@ -246,6 +248,10 @@ final class Shift {
   /** In spans per second. */
   static double usualRate(Operation.Series series, Window window) {
     return Arrays.stream(sinceFirst(series.spans, window)).average().orElse(0) / window.seconds(1);
+  }
+
+  boolean isDegradation() {
+    return type == ChangeType.FAILING || type == ChangeType.SLOWER;
   }
 
   boolean isDrop() {

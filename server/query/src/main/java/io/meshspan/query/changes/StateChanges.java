@@ -4,19 +4,12 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.ChangeScan.Source;
-import io.meshspan.query.protocols.SpanColumns;
-import io.meshspan.store.SeriesKey;
-import io.meshspan.store.TraceIdSample;
+import io.meshspan.query.changes.TypedSpans.Sample;
 import io.meshspan.store.model.AttributeValue;
-import io.meshspan.store.model.Status;
-import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
-import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +24,8 @@ import java.util.stream.Collectors;
  * growing, and typed spans that the baseline lacks. It knows only what the registry declares.
  */
 final class StateChanges {
-  /** The spans that are read with all attributes. Frequent ones are sampled to stay below it. */
-  private static final long MAX_SPANS = 60_000;
+  /** Among more subjects than this, some have a rare span in any range. */
+  private static final int MANY_SUBJECTS = 50;
 
   /** A span is new if it has this many times its usual rate, and was rare. */
   private static final int NEW_FACTOR = 2;
@@ -45,15 +38,9 @@ final class StateChanges {
 
   private record Subject(MeshId mesh, String name, String subject) {}
 
-  private record Sample(
-      Node node, long at, long nanos, boolean isFailed, TraceId trace, SpanFields fields) {}
-
   private final ChangeScan scan;
   private final Window window;
-  private final Map<Subject, List<Sample>> subjects = new LinkedHashMap<>();
-  private final Set<String> sampled = new HashSet<>();
   private final ConsumerLag lag = new ConsumerLag();
-  private int size;
 
   private StateChanges(ChangeScan scan) {
     this.scan = scan;
@@ -63,85 +50,43 @@ final class StateChanges {
   /** Takes the number of spans with each name. */
   static void report(ChangeScan scan, Map<String, Long> counts) {
     StateChanges changes = new StateChanges(scan);
-    Map<TraceIdSample, Set<String>> samples = new HashMap<>();
-    long budget = MAX_SPANS;
-    int left = counts.size();
-    for (Map.Entry<String, Long> each :
-        counts.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
-      TraceIdSample sample = TraceIdSample.within(Math.max(1, budget / left--), each.getValue());
-      budget -= each.getValue() / sample.oneIn();
-      samples.computeIfAbsent(sample, any -> new HashSet<>()).add(each.getKey());
+    Map<String, TypedSpans> byName = TypedSpans.read(scan, counts);
+    Optional.ofNullable(byName.get(SpanNames.CONSUMER_GROUP_LOG_STATUS))
+        .ifPresent(it -> it.sorted().forEach(changes.lag::addEnds));
+    byName.forEach(changes::report);
+  }
+
+  private void report(String name, TypedSpans spans) {
+    Map<Subject, List<Sample>> subjects =
+        ChangeScan.grouped(
+            spans.sorted(),
+            it ->
+                new Subject(it.node().mesh, name, scan.declarations.subjectOf(name, it.fields())));
+    // A sample lacks many of the subjects that it has rarely.
+    int minNew = spans.isSampled() || subjects.size() > MANY_SUBJECTS ? Shift.MIN_NEW_SPANS : 1;
+    if (spans.isSampled() && scan.declarations.isStatus(name)) {
+      scan.truncated.add("protocol states");
     }
-    samples.forEach(changes::read);
-    changes.subjects.forEach(
+    subjects.forEach(
         (subject, all) -> {
           int known = scan.facts.size();
-          // Stores differ in their order of spans with equal times.
-          all.sort(Comparator.comparingLong(Sample::at).thenComparing(it -> it.trace().hex()));
-          changes.reportNew(subject, all);
-          changes.reportShifts(subject, all);
+          reportNew(subject, all, minNew);
+          reportShifts(subject, all);
           scan.observed(Source.STATES, scan.facts.size() == known ? 1 : 0);
         });
   }
 
-  private void read(TraceIdSample sample, Set<String> names) {
-    Declarations declared = scan.declarations;
-    SpanColumns columns =
-        new SpanColumns(
-            names.stream()
-                .sorted()
-                .flatMap(it -> declared.keysOf(it).stream())
-                .map(Declarations.Key::name));
-    scan.queries.observeSample(
-        columns.projection(window.whole(), scan.named(names::contains)),
-        sample,
-        scan.inTime(
-            span -> {
-              SpanFields fields = columns.fieldsOf(span);
-              SeriesKey series = span.series();
-              long at = span.startEpochNanos();
-              Node node = scan.node(series.resource(), fields.text(ProcessIdentity.NODE_ID), at);
-              if (node != null && scan.hasRoom(size++, 2 * (int) MAX_SPANS, "protocol states")) {
-                if (series.name().equals(SpanNames.CONSUMER_GROUP_LOG_STATUS)) {
-                  lag.addEnds(node.mesh, at, fields);
-                }
-                subjects
-                    .computeIfAbsent(
-                        new Subject(
-                            node.mesh, series.name(), declared.subjectOf(series.name(), fields)),
-                        any -> new ArrayList<>())
-                    .add(
-                        new Sample(
-                            node,
-                            at,
-                            span.durationNanos(),
-                            series.status() == Status.Code.ERROR,
-                            span.traceId(),
-                            declared.copyOf(series.name(), fields)));
-              }
-            }));
-    if (!sample.isAll()) {
-      sampled.addAll(names);
-    }
-  }
-
   /** Spans with another outcome, state or role count as other spans. */
-  private void reportNew(Subject subject, List<Sample> all) {
+  private void reportNew(Subject subject, List<Sample> all, int minCount) {
     boolean isStatus = scan.declarations.isStatus(subject.name());
     List<Declarations.Key> enums =
         scan.declarations.keysOf(subject.name()).stream()
             .filter(it -> it.isEnum() && !isStatus)
             .toList();
-    Map<List<String>, List<Sample>> variants = new LinkedHashMap<>();
-    for (Sample each : all) {
-      if (!each.isFailed() || isStatus) {
-        variants
-            .computeIfAbsent(
-                enums.stream().map(key -> each.fields().text(key.name())).toList(),
-                any -> new ArrayList<>())
-            .add(each);
-      }
-    }
+    Map<List<String>, List<Sample>> variants =
+        ChangeScan.grouped(
+            all.stream().filter(it -> !it.isFailed() || isStatus),
+            it -> enums.stream().map(key -> it.fields().text(key.name())).toList());
     variants.forEach(
         (variant, samples) -> {
           List<Sample> now = samples.stream().filter(it -> it.at() >= window.start).toList();
@@ -153,8 +98,7 @@ final class StateChanges {
                   && !now.isEmpty()
                   && now.get(0).at() - samples.get(earlier - 1).at() < Window.MIN_DATA / 2
                   && now.get(0).at() - window.start < window.step;
-          // A sample lacks many of the subjects that it has rarely.
-          int minCount = sampled.contains(subject.name()) ? Shift.MIN_NEW_SPANS : 1;
+
           if (now.size() >= minCount
               && before <= (isStatus ? 0 : MAX_RARE)
               && !goesOn
@@ -195,7 +139,7 @@ final class StateChanges {
   }
 
   /** Compares the nodes' last reports, unless one of them is old, or has just changed. */
-  private void reportDissent(
+  private void reportDisagreement(
       Subject subject, Declarations.Key key, Map<Node, List<Sample>> byNode) {
     Map<String, List<Sample>> byValue = new TreeMap<>();
     for (List<Sample> samples : byNode.values()) {
@@ -209,34 +153,26 @@ final class StateChanges {
         byValue.computeIfAbsent(Words.value(value), any -> new ArrayList<>()).add(last);
       }
     }
-    byValue.entrySet().stream()
-        .max(Comparator.comparingInt(it -> it.getValue().size()))
-        .ifPresent(
-            usual ->
-                byValue.forEach(
-                    (value, samples) -> {
-                      String text =
-                          "%s: %s is %s, but %s on %s peers"
-                              .formatted(
-                                  title(subject),
-                                  key.label(),
-                                  value,
-                                  usual.getKey(),
-                                  usual.getValue().size());
-                      if (!value.equals(usual.getKey())) {
-                        samples.forEach(
-                            it ->
-                                scan.add(ChangeType.DIFFERS, text, it.node(), Fact.STANDING, text)
-                                    .example(it.trace(), ""));
-                      }
-                    }));
+    String usual =
+        byValue.keySet().stream()
+            .max(Comparator.comparingInt(it -> byValue.get(it).size()))
+            .orElse("");
+    List<Sample> peers = byValue.remove(usual);
+    byValue.forEach(
+        (value, samples) -> {
+          String text =
+              "%s: %s is %s, but %s on %s peers"
+                  .formatted(title(subject), key.label(), value, usual, peers.size());
+          for (Sample it : samples) {
+            scan.add(ChangeType.DIFFERS, text, it.node(), Fact.STANDING, text)
+                .example(it.trace(), "");
+          }
+        });
   }
 
   private void reportShifts(Subject subject, List<Sample> all) {
     boolean isStatus = scan.declarations.isStatus(subject.name());
-    Map<Node, List<Sample>> byNode =
-        all.stream()
-            .collect(Collectors.groupingBy(Sample::node, LinkedHashMap::new, Collectors.toList()));
+    Map<Node, List<Sample>> byNode = ChangeScan.grouped(all.stream(), Sample::node);
     boolean isGroup = subject.name().equals(SpanNames.CONSUMER_GROUP_STATUS);
     List<Declarations.Key> keys = new ArrayList<>(scan.declarations.keysOf(subject.name()));
     if (isGroup) {
@@ -244,15 +180,13 @@ final class StateChanges {
     }
     keys.stream()
         .filter(it -> isStatus && SHARED.matcher(it.name()).matches())
-        .forEach(it -> reportDissent(subject, it, byNode));
+        .forEach(it -> reportDisagreement(subject, it, byNode));
     byNode.forEach(
         (node, samples) -> {
           List<AttributeSeries.Shifted> shifts = new ArrayList<>();
           long[] times = samples.stream().mapToLong(Sample::at).toArray();
           List<SpanFields> fields =
-              samples.stream()
-                  .map(it -> isGroup ? lag.withLag(node.mesh, it.at(), it.fields()) : it.fields())
-                  .toList();
+              samples.stream().map(isGroup ? lag::withLag : Sample::fields).toList();
           for (Declarations.Key key : keys) {
             if (!key.isSubject() && (isStatus || !key.isEnum())) {
               new AttributeSeries(key, times, fields, window)

@@ -7,9 +7,9 @@ import java.util.stream.IntStream;
 /** Consecutive steps of a {@link Window}, without {@code to}, and the ways to find them. */
 record Stretch(int from, int to) {
   /** Fewer events say too little about their usual gaps. */
-  private static final int MIN_EVENTS = 4;
+  static final int MIN_EVENTS = 4;
 
-  /** Random events leave a gap of this many once in 160,000 tries. */
+  /** Random events leave a gap of this many with a probability of 1 in 160,000. */
   private static final int MIN_MISSING = 12;
 
   /** What is regular has been there for half of the baseline, or of this many steps. */
@@ -83,7 +83,7 @@ record Stretch(int from, int to) {
       }
     }
     double meanGap = (double) seen / events;
-    boolean isRegular = usual <= 1 || (usual <= 1.5 * meanGap && events >= 2 * MIN_EVENTS);
+    boolean isRegular = usual <= 1 || (usual <= 1.2 * meanGap && events >= 2 * MIN_EVENTS);
     double minLength = Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
     return Optional.of(longest)
         .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);

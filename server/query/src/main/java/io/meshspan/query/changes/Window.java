@@ -59,7 +59,10 @@ final class Window {
 
     baseline.set(0, first);
     for (TimeRange each : incidents) {
-      if (each.startEpochNanos() >= from && each.startEpochNanos() < start) {
+      // An incident that has lasted for much longer is the normal state.
+      if (each.startEpochNanos() >= Math.min(from, start - MAX_GROWTH * wanted)
+          && each.startEpochNanos() < start
+          && each.endEpochNanos() >= from) {
         baseline.clear(indexOf(each.startEpochNanos()), indexOf(each.endEpochNanos()) + 1);
       }
     }

@@ -268,4 +268,21 @@ final class NodeChangesTest {
     assertThat(script.text())
         .contains("Few earlier spans", "Not observed: protocol states, log messages, threads");
   }
+
+  @Test
+  void anAddressThatOpensLateAfterARestartIsCompared() {
+    every(
+        10,
+        second -> {
+          String other = second < 330 ? ",10.0.0.4:7001" : second < 350 ? "" : ",127.0.0.1:7001";
+          script.span(
+              second,
+              "kv a",
+              "runtime.status",
+              "runtime.uptime=%s; runtime.tcp.listeners=[10.0.0.4:7000%s]"
+                  .formatted(second < 330 ? second + 1000 : second - 329, other));
+        });
+
+    assertThat(script.text()).contains("10.0.0.4:7001 → 10.0.0.4:7000, 127.0.0.1:7001");
+  }
 }

@@ -297,4 +297,74 @@ final class OperationChangesTest {
 
     assertThat(millis).hasSize(200).startsWith(10f).endsWith(500f);
   }
+
+  @Test
+  void aFailureThatRecursIsComparedWithTheTimeWithoutItsIncident() {
+    every(
+        1,
+        second ->
+            script
+                .span(second, "web a", "GET /", "")
+                .status(second < 100 || second >= 330 ? FAILED : Status.UNSET));
+    TimeRange earlier = new TimeRange(Script.nanos(0) - 20 * Window.SECOND, Script.nanos(100));
+
+    assertThat(script.report(Optional.empty(), List.of(earlier)).changes())
+        .extracting(Change::sentence)
+        .containsExactly("08:05:30.0 failing web: GET / failed 70 of 70 times: pool is closed");
+  }
+
+  @Test
+  void manyNewOperationsDoNotDisplaceAFailure() {
+    every(
+        1,
+        second ->
+            script
+                .span(second, "web a", "GET /", "")
+                .status(second >= 330 ? FAILED : Status.UNSET));
+    for (int i = 0; i < 2_500; i++) {
+      script.span(310 + i / 250, "web a", "GET /item/" + i % 250, "");
+    }
+
+    assertThat(script.text())
+        .contains("GET / failed 70 of 70 times", "Some operations were not compared.");
+  }
+
+  @Test
+  void aSharedLineLastsAsLongAsAnyOfItsOperationsFails() {
+    every(
+        1,
+        second -> {
+          script
+              .span(second, "web a", "GET /a", "")
+              .status(second >= 320 && second < 330 ? FAILED : Status.UNSET);
+          script.span(second, "web a", "GET /b", "").status(second >= 325 ? FAILED : Status.UNSET);
+        });
+
+    assertThat(script.lines()).singleElement().asString().endsWith("Likewise: GET /b");
+  }
+
+  @Test
+  void aBurstAtTheEndOfTheBaselineIsNoRateThatFalls() {
+    every(1, second -> script.span(second, "shop a", "GET /", ""));
+    for (int i = 0; i < 200; i++) {
+      script.span(i < 100 ? 288 : 298, "shop a", "Report.send", "");
+    }
+
+    assertThat(script.lines()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"client.address", "net.peer.ip", "source.address"})
+  void theAddressOfAClientThatFailsIsNotShown(String key) {
+    every(
+        0.5,
+        second -> {
+          boolean isFailed = second >= 330 && second % 1 == 0;
+          script
+              .span(second, "web a", "GET /", key + "=203.0.113." + (isFailed ? 77 : ++trace % 9))
+              .status(isFailed ? FAILED : Status.UNSET);
+        });
+
+    assertThat(script.lines()).singleElement().asString().endsWith("with " + key + "=…");
+  }
 }

@@ -93,7 +93,7 @@ final class Script {
       QueryService queries = QueryService.of(store).withScanTime(scanTime);
       queries.nodes().observe(all);
       TimeRange range = new TimeRange(nanos(START), nanos(END));
-      return ChangeReport.of(queries, new ChangeQuery(range, service, incidents));
+      return ChangeReport.of(queries, range, service, incidents);
     }
   }
 

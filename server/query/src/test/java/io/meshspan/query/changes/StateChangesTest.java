@@ -100,4 +100,58 @@ final class StateChangesTest {
         .containsExactly(
             "08:05:30.1 state kafka: consumer_group.status (consumer.group.name=billing): offsets.committed stopped growing in orders-1 for 65 s, lag 0 → 3,250 in orders-1");
   }
+
+  @Test
+  void aMeasureThatFallsIsShownWithItsLowestValue() {
+    every(
+        2,
+        second ->
+            script.span(
+                second,
+                "kv a",
+                "mesh.disk_status",
+                "mesh.disk.free=" + (second < 300 ? 1000 : second == 300 ? 2500 : 10)));
+
+    assertThat(script.lines()).singleElement().asString().endsWith("1,000 B → 10 B");
+  }
+
+  @Test
+  void aTopicThatAlternatesIsNoState() {
+    every(
+        1,
+        second ->
+            script.span(
+                second,
+                "kafka a",
+                "replication.commit",
+                "messaging.destination.name="
+                    + (second > 330 && second % 2 == 0 ? "imports" : "orders")));
+
+    assertThat(script.lines()).isEmpty();
+  }
+
+  @Test
+  void amongManyGroupsOnlyRepeatedChangesOfMembersAreListed() {
+    for (int i = 0; i < 100; i++) {
+      script.span(
+          4 * i, "kafka a", "consumer_group.member_change", "messaging.consumer.group.name=g" + i);
+    }
+    for (int i = 0; i < 10; i++) {
+      script.span(
+          340 + i,
+          "kafka a",
+          "consumer_group.member_change",
+          "messaging.consumer.group.name=storm");
+    }
+
+    assertThat(script.lines()).singleElement().asString().contains("=storm), 10 times");
+  }
+
+  @Test
+  void statusesWithLongListsAreSampledAndTheReportSaysSo() {
+    String ends = "consumer_group.offsets.end=[" + "7,".repeat(999) + "7]";
+    every(1, second -> script.span(second, "kafka a", "consumer_group.log_status", ends));
+
+    assertThat(script.text()).contains("Some protocol states were not compared.");
+  }
 }

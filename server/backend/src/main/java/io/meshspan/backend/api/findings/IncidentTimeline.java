@@ -2,7 +2,7 @@ package io.meshspan.backend.api.findings;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.backend.changes.IncidentLookup;
+import io.meshspan.backend.changes.ChangeReports;
 import io.meshspan.backend.text.InertText;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
@@ -85,7 +85,7 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
    * @throws NotFoundException if neither has this id
    */
   public static IncidentTimeline of(long id, List<Finding> all, QueryService queries, Instant now) {
-    Incident found = IncidentLookup.find(id, all);
+    Incident found = ChangeReports.find(id, all);
     List<Finding> findings = found.findings();
     Map<Object, Entry> distinct = new LinkedHashMap<>();
     findings.stream()

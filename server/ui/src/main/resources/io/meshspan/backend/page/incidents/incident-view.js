@@ -26,7 +26,7 @@ import {incidentStyles} from './styles.js';
  * @typedef {import('./requests.js').Loaded} Loaded
  */
 
-/** Late reports still join the changes after the incident's end. */
+/** Late reports still join the changes after the end of their time range. */
 const AFTER_MILLIS = 30_000;
 
 /** @param {URL} url */
@@ -66,10 +66,7 @@ class IncidentView extends LitElement {
     this.changes = new Loader(
       this,
       signal => ask(`/api/meshspan/changes?incident=${this.incident?.cause.incident}`, signal),
-      () => {
-        const until = this.incident?.cause.incidentUntil;
-        return Boolean(this.incident) && (!until || Date.now() - Date.parse(until) < AFTER_MILLIS);
-      },
+      () => Boolean(this.incident) && !(Date.now() - Number(this.changes.value?.endUnixNano) / 1e6 > AFTER_MILLIS),
     );
     this.actions = new Actions(this, () => this.incidents.run());
   }
