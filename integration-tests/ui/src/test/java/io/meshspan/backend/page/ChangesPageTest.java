@@ -2,8 +2,11 @@ package io.meshspan.backend.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.api.findings.FailedCycle;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The last minute of web's requests has failed, with markup in the error. */
 @ExtendWith(OpenPage.class)
@@ -20,9 +24,11 @@ class ChangesPageTest {
   private static final String ERROR = "<b>pool</b> is closed";
 
   private final PageUnderTest page = PageUnderTest.ofNothing();
+  private final Chromium chromium;
   private final Person person;
 
   ChangesPageTest(Chromium chromium) throws Exception {
+    this.chromium = chromium;
     person = new Person(page::url, chromium);
     Client client = new Client(page.backend());
     long now = Instant.now().getEpochSecond();
@@ -73,6 +79,27 @@ class ChangesPageTest {
     assertThat(person.ask("all(document, 'change-report')[0].previousElementSibling.textContent"))
         .asString()
         .contains("Root cause");
+  }
+
+  @Test
+  void aStoredSuggestionIsShownAsTextWithItsModelAndItsLines(@TempDir Path data) throws Exception {
+    Files.writeString(
+        data.resolve("suggestions.json"),
+        """
+        {"version": 1, "requestTimes": [], "incidents": [{"incident": 1, "requests": 1, "gist": "",
+         "askedAt": %d, "answer": {"model": "tiny", "rootCause": "%s.", "nextStep": "", "lines": ["exited web"]}}]}
+        """
+            .formatted(Long.MAX_VALUE, ERROR));
+    try (PageUnderTest restarted = PageUnderTest.on(BackendConfig.onFreePorts().withData(data))) {
+      FailedCycle.send(restarted.backend(), "oslo", Instant.now());
+      Person reader = new Person(restarted::url, chromium);
+
+      reader.opens("/incident/1");
+      reader.sees(ERROR + ". By the language model tiny");
+      reader.clicks("details.suggestion summary");
+      reader.sees("exited web");
+      reader.opens("/health/live");
+    }
   }
 
   @Test
