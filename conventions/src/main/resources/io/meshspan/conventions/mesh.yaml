@@ -80,6 +80,36 @@ groups:
         brief: Why a member was discovered or lost.
         examples: [unreachable]
         stability: development
+      - id: mesh.group.id
+        type: string
+        strict: keep
+        brief: Configured name of the group. A node can be a member of several.
+        examples: [sessions]
+        java: groupId
+        stability: development
+      - id: mesh.view.id
+        type: int
+        brief: Version of the view. It increases with each change of the members.
+        unit: "{view}"
+        min: 0
+        examples: [4]
+        java: viewId
+        stability: development
+      - id: mesh.coordinator.id
+        type: string
+        strict: keep
+        brief: ID of the member that this node takes for the group's coordinator.
+        examples: [node-1]
+        java: coordinatorId
+        stability: development
+      - id: mesh.members
+        type: "string[]"
+        strict: keep
+        brief: IDs of the members in this node's view, including itself.
+        examples:
+          - [node-1, node-2, node-3]
+        java: members
+        stability: development
       - id: mesh.route.hops
         type: int
         brief: Number of links on the route; 1 for a direct neighbour, 0 for the node itself.
@@ -482,6 +512,26 @@ groups:
         requirement_level: opt_in
     events:
       [mesh.node.discovered, mesh.node.lost, mesh.node.left, mesh.node.downed, mesh.node.removed]
+
+  - id: span.mesh.view
+    type: span
+    java: view
+    span_kind: internal
+    stability: development
+    brief: A member's view of its group, reported once a second and at each change.
+    note: It has no duration.
+    source: Chockler, Keidar & Vitenberg, Group Communication Specifications, 2001, §3
+    attributes:
+      - ref: mesh.members
+        requirement_level: required
+      - ref: mesh.coordinator.id
+        requirement_level: recommended
+      - ref: mesh.group.id
+        requirement_level: recommended
+      - ref: mesh.view.id
+        requirement_level: recommended
+      - ref: mesh.member.id
+        requirement_level: opt_in
 
   - id: span.mesh.routing
     type: span

@@ -396,6 +396,8 @@ groups:
         requirement_level: recommended
       - ref: raft.protocol
         requirement_level: opt_in
+      - ref: mesh.member.id
+        requirement_level: opt_in
 
   - id: span.raft.log_flush
     type: span

@@ -14,6 +14,14 @@ groups:
         examples: [node-3, relay-berlin-2]
         java: nodeId
         stability: development
+      - id: mesh.member.id
+        type: string
+        strict: keep
+        brief: The ID by which the span's other attributes name its sender, such as an address.
+        note: Set it if it differs from `mesh.node.id`.
+        examples: ["10.0.0.7:7800"]
+        java: memberId
+        stability: development
       - id: mesh.client.id
         type: string
         strict: hash
