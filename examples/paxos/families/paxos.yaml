@@ -86,6 +86,16 @@ groups:
       - {span: paxos.propose, attribute: paxos.proposal.outcome, is: no_quorum}
     reports: 3
 
+  - id: finding.paxos-two-values
+    type: finding
+    title: Two values chosen
+    brief: Proposers have learned different values for one slot, which Paxos rules out.
+    check: Check that each proposer adopts the accepted value with the highest ballot.
+    sentence: "Slot {paxos.slot} has more than one value: {sides}."
+    severity: critical
+    evidence:
+      - {span: paxos.propose, unique: paxos.value, per: paxos.slot}
+
 view:
   - {title: "Time to decide, mean", span: paxos.propose, value: duration}
   - {title: "Rounds, max", span: paxos.propose, value: paxos.rounds, statistic: max}

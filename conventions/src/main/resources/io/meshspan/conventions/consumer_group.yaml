@@ -570,6 +570,7 @@ groups:
     stability: development
     role: fault
     severity: critical
+    explains: [term-regression, two-leaders]
     title: Acknowledged writes lost
     brief: The new leader of a partition or a consensus group is missing committed writes.
     note: >-

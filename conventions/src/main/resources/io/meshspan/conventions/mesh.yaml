@@ -1227,6 +1227,37 @@ groups:
       Test connectivity between {nodes} and the rest of {cluster}, and check for recent firewall or
       routing changes.
 
+  - id: finding.split-brain
+    type: finding
+    stability: development
+    role: harm
+    severity: critical
+    confidence: very_likely
+    causes: [errors, latency]
+    follows: [downtime, disconnect, isolation]
+    explains: [split-brain]
+    lag: 30
+    precision: 60 # the views part only once the failure detectors have timed out
+    title: Split brain
+    brief: >-
+      The members of a group have followed different coordinators for 15 seconds. Each side works
+      on its own data.
+    note: >-
+      Members that have never listed each other are
+      [treated with caution](rule-format.md#two-clusters-with-one-name).
+    check: >-
+      Check the network between the sides, long pauses, the discovery settings, and whether all
+      members run compatible versions.
+    next: >-
+      Test connectivity between {nodes}, and compare their versions and discovery settings. A merge
+      may drop the writes of one side.
+    sentence: "The group has more than one coordinator: {sides}."
+    evidence:
+      - {span: mesh.view, converges: mesh.coordinator.id, group: mesh.group.id, members: mesh.members}
+    same: mesh.view.id
+    for: 15s # members install a new view within a few seconds of each other
+    gap: 5s # a member that wakes from a longer pause has had no time to learn the new view
+
   - id: finding.cut
     type: finding
     stability: development

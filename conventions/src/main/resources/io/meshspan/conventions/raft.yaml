@@ -192,7 +192,7 @@ groups:
           protocols_of_systems: true
         brief: The group's protocol, if it is not Raft itself.
         note: >-
-          Do not set it in your own Raft. With it, the diagnosis reads `raft.status` and `raft.log_flush`, and ignores
+          Do not set it in your own Raft. With it, the diagnosis relies on `raft.status`, and ignores
           failed elections and slow or unreachable followers.
         examples: [kraft]
         java_enum: RaftProtocol
@@ -547,6 +547,7 @@ groups:
     severity: critical
     causes: [no-consensus]
     follows: [downtime, isolation, no-consensus]
+    explains: [no-leader]
     title: No leader
     brief: >-
       A consensus group has had no leader or no quorum for several seconds, so it accepts no writes.
@@ -596,6 +597,82 @@ groups:
     next: Test connectivity from {subject} to the quorum leader, and read its log.
     evidence:
       - {span: raft.status}
+
+  - id: finding.two-leaders
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    follows: [downtime, isolation]
+    explains: [stale-leader, term-regression]
+    title: Two leaders in one term
+    brief: Two servers have led the same term, which Raft rules out. Their logs may diverge.
+    note: >-
+      It is a hint until each leader has said so twice, because a single reading may be torn. The
+      servers' lists of voters must show that they belong to one group.
+    check: >-
+      Compare the servers' lists of voters, and look for a server that has lost its data directory.
+    next: >-
+      Stop writes to {cluster}, and back up the data of {nodes}. Then compare their lists of voters.
+    sentence: "Term {raft.term} has more than one leader: {sides}."
+    evidence:
+      - span: raft.status
+        unique: raft.leader.id
+        per: raft.term
+        group: raft.group.id
+        members: raft.voters
+        attribute: raft.role
+        is: leader
+    reports: 2
+
+  - id: finding.stale-leader
+    type: finding
+    stability: development
+    role: harm
+    severity: critical
+    confidence: very_likely
+    causes: [no-consensus, errors]
+    follows: [downtime, isolation, no-consensus, latency]
+    explains: [stale-leader]
+    precision: 20 # the others elect a new leader only after a timeout
+    title: Stale or second leader
+    brief: The servers of a consensus group have named different leaders for ten seconds.
+    note: >-
+      Leaders of different terms may overlap briefly. One that stays is cut off, hangs, or has
+      another list of voters, and may serve stale reads. Servers that have never listed each other
+      are [treated with caution](rule-format.md#two-clusters-with-one-name).
+    check: >-
+      Check the smaller side: its connections, its disk, its stuck threads and its list of voters.
+    next: >-
+      Test connectivity between {nodes}, and compare their lists of voters. Keep clients away from
+      the side with the lower term.
+    sentence: "The servers disagree on their leader: {sides}."
+    evidence:
+      - {span: raft.status, converges: raft.leader.id, group: raft.group.id, members: raft.voters}
+    same: raft.term
+    for: 10s # in a healthy election, leaders overlap for about a second
+    gap: 5s # a leader that wakes from a longer pause has had no time to step down
+
+  - id: finding.term-regression
+    type: finding
+    stability: development
+    role: fault
+    severity: warning
+    follows: [crash, downtime]
+    explains: [term-regression]
+    precision: 30
+    title: Term went back
+    brief: >-
+      A server reports a lower term than before. It has lost its durable state, and may vote twice.
+    note: >-
+      A restart of all servers with empty data counts as a new group, and is not reported.
+    check: >-
+      Check whether its data directory was wiped, restored from a backup, or not mounted.
+    next: >-
+      Check the data directory of {subject}. Restart no other server until it has caught up.
+    sentence: "The term of {subject} went back from {peak} to {raft.term} (group {raft.group.id})."
+    evidence:
+      - {span: raft.status, never_decreases: raft.term, group: raft.group.id, durable: true}
 
   - id: finding.stalled-log
     type: finding

@@ -85,7 +85,7 @@ final class OwnFamilyIT extends UsersBuild {
   }
 
   @Test
-  void paxosPassesItsTestsAndItsFailedAcceptorIsFound() throws Exception {
+  void paxosPassesItsTestsAndItsFailedAcceptorAndItsBugAreFound() throws Exception {
     Path example = CommandResult.REPOSITORY.resolve("examples/paxos");
     run(List.of("cp", "-R", example + "/families", example + "/src", "."));
     startBackend();
@@ -95,10 +95,17 @@ final class OwnFamilyIT extends UsersBuild {
 
     assertThat(folder.resolve("target/surefire-reports/com.example.paxos.ProposerTest.txt"))
         .content()
-        .contains("Tests run: 3, Failures: 0");
+        .contains("Tests run: 4, Failures: 0");
     awaitFinding("node-3 cannot write its log");
     assertThat(Installation.get(offset, "/api/meshspan/findings"))
-        .doesNotContain("No value has been chosen");
+        .doesNotContain("No value has been chosen", "paxos-two-values");
     assertThat(Installation.get(offset, "/api/meshspan/lint")).contains("\"problems\":[]");
+
+    run(maven("test", "exec:java", "-Dslots=20", "-Dbug", "-Dmaven.test.failure.ignore"));
+
+    assertThat(folder.resolve("target/surefire-reports/com.example.paxos.ProposerTest.txt"))
+        .content()
+        .contains("Failures: 1", "The invariant paxos-two-values is violated");
+    awaitFinding("has more than one value");
   }
 }

@@ -27,8 +27,9 @@ import picocli.CommandLine.Spec;
     header = "Checks spans against their families.",
     description =
         "Lists for each sender: missing attributes, wrong types and span kinds, unknown names and"
-            + " values, and clocks that are off. Exits with 1 if there is a problem, or if no span"
-            + " is of a known family. The web UI shows the same for received spans, under Ingest.",
+            + " values, and clocks that are off. Then checks the families' invariants. Exits with 1"
+            + " if there is a problem, or if no span is of a known family. The web UI shows the"
+            + " senders' problems for received spans, under Ingest.",
     footer = {"  meshspan lint spans.jsonl", "  meshspan lint --families families spans.jsonl"})
 public final class LintCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -102,10 +103,11 @@ public final class LintCommand implements Callable<Integer> {
       }
       previous = sender;
       out.printf(
-          "  %s (%s, trace %s)%n",
+          "  %s%s%n",
           Printable.line((each.span().isEmpty() ? "" : each.span() + ": ") + each.message()),
-          count(each.spanCount(), "span"),
-          each.traceId());
+          each.traceId().isEmpty()
+              ? ""
+              : " (" + count(each.spanCount(), "span") + ", trace " + each.traceId() + ")");
     }
     out.flush();
   }

@@ -66,6 +66,7 @@ final class EvidenceCheck {
     if (evidence.has("slow")) {
       checkSlow();
     }
+    checkInvariant();
     YamlMap subject = evidence.has("about") ? evidence : rule;
     subject.texts("about").stream()
         .filter(name -> !name.equals("mesh"))
@@ -214,6 +215,63 @@ final class EvidenceCheck {
     }
   }
 
+  private List<InvariantType> invariants() {
+    return Stream.of(InvariantType.values()).filter(each -> evidence.has(each.key())).toList();
+  }
+
+  private void checkInvariant() {
+    if (invariants().isEmpty()) {
+      refuse(evidence, "per group members durable", "an entry without an invariant");
+      return;
+    }
+    InvariantType type = invariants().get(0);
+    String key = type.key();
+    invariants().stream()
+        .skip(1)
+        .forEach(
+            it -> evidence.problem(it.key(), "two invariants in one entry", "list them apart"));
+    refuse(evidence, "event slow about measure urgent", key);
+    Stream.concat(
+            Stream.of(evidence),
+            Stream.of("and", "unless")
+                .flatMap(each -> evidence.maps(each, RuleParser.CONDITION_KEYS).stream()))
+        .forEach(each -> refuse(each, "of above at_least below", key));
+    evidence.texts("per").forEach(name -> find(evidence, "per", name));
+    find(evidence, "group", evidence.text("group"));
+    Optional<Attribute> members = find(evidence, "members", evidence.text("members"));
+    if (members.filter(each -> !each.type().equals("string[]")).isPresent()) {
+      evidence.problem("members", "members is no list of strings", "name the list of peers' IDs");
+    }
+    String name = evidence.required(key);
+    Optional<Attribute> compared = find(evidence, key, name);
+    if (evidence.texts("per").contains(name) || evidence.text("group").equals(name)) {
+      evidence.problem(key, name + " is part of its own key", "remove it from per or group");
+    }
+    if (type == InvariantType.NEVER_DECREASES) {
+      refuse(evidence, "members", key);
+      if (compared.filter(each -> !each.isNumber()).isPresent()) {
+        evidence.problem(key, name + " is not a number", "choose another attribute");
+      }
+    } else {
+      refuse(evidence, "durable", key);
+    }
+    if (type == InvariantType.CONVERGES && !rule.has("for")) {
+      evidence.problem(key, "converges needs a time", "add \"for: 30s\" to the rule");
+    }
+    // Other evidence of the rule may use these keys.
+    if (rule.maps("evidence").size() == 1) {
+      refuse(rule, "about about_type per_node rising spacing hint_for per_minute", key);
+      refuse(rule, type == InvariantType.CONVERGES ? "reports" : "for gap same", key);
+      refuse(rule, type == InvariantType.NEVER_DECREASES ? "reports" : "", key);
+    }
+  }
+
+  private static void refuse(YamlMap map, String keys, String owner) {
+    keys(keys).stream()
+        .filter(map::has)
+        .forEach(key -> map.problem(key, key + " does not apply to " + owner, "remove it"));
+  }
+
   private void checkSentence(YamlMap map) {
     String sentence = map.text("sentence").replaceAll("\\s+", " ");
     if (Placeholder.hasStrayBrace(sentence)) {
@@ -227,6 +285,9 @@ final class EvidenceCheck {
             "sentence",
             "unknown format " + quote(each.format()),
             Spelling.advice(each.format(), formats));
+      }
+      if (each.name().equals(Placeholder.SIDES) && !invariants().isEmpty()) {
+        continue;
       }
       if (!evidence.has("slow")) {
         each.attributes().forEach(name -> find(map, "sentence", name));

@@ -50,6 +50,7 @@ public record FindingDefinition(
         .anyMatch(
             each ->
                 !each.containsKey("slow")
+                    && InvariantType.of(each).isEmpty()
                     && (each.containsKey("sentence") || rule.containsKey("sentence")));
   }
 

@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** A part of a declared sentence: {@code {name of whole:format|fallback}}. Absent parts are "". */
 public record Placeholder(String name, String whole, String format, String fallback) {
+  /** In the sentence of an invariant: each value, with the nodes that report it. */
+  public static final String SIDES = "sides";
+
   private static final Pattern BRACES = Pattern.compile("\\{([^{}]*)}");
   private static final List<String> OF_EPISODE =
       YamlMap.keys("subject node nodes lasted first peak");

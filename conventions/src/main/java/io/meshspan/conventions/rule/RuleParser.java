@@ -33,7 +33,11 @@ public record RuleParser(
   private static final String CONDITION = "attribute of is above at_least below";
   static final List<String> CONDITION_KEYS = keys(CONDITION);
   private static final List<String> EVIDENCE_KEYS =
-      keys("span span_kind " + CONDITION + " and unless event slow about measure sentence urgent");
+      keys(
+          "span span_kind "
+              + CONDITION
+              + " and unless event slow about measure sentence urgent"
+              + " unique converges never_decreases per group members durable");
 
   public static final List<String> SEVERITIES = keys("critical warning info");
 
@@ -113,13 +117,14 @@ public record RuleParser(
                   .map(it -> values(it, CONDITION_KEYS))
                   .toList());
       case "about", "measure" -> oneOrMany(map.texts(key));
+      case "per" -> map.texts(key);
       case "words" -> oneOrMany(map.values(key));
       case "above", "at_least", "below", "threshold" ->
           written(map, key, map.quantity(key, Unit.values()));
       case "for", "spacing", "gap", "keep", "hint_for", "reports", "per_minute" ->
           written(map, key, limit(map, key));
       case "precision" -> decimal(seconds(map, key).orElse(0.0));
-      case "per_node", "rising", "urgent", "builds_up", "follows_any" -> map.flag(key);
+      case "per_node", "rising", "urgent", "builds_up", "follows_any", "durable" -> map.flag(key);
       case "causes", "follows" -> map.someOf(key, "effect", EFFECTS);
       case "severity" -> map.oneOf(key, SEVERITIES);
       case "confidence" -> map.oneOf(key, keys("possible likely very_likely certain"));

@@ -6,14 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.UUID;
 
 /**
  * Three nodes in one JVM, each with its own SDK. In turn, each proposes its own value for a slot.
- * The arguments name the nodes whose log fails halfway through.
+ * The arguments name the nodes whose log fails halfway through. {@code -Dbug} makes node-3 unsafe.
  */
 public final class Cluster {
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -29,12 +27,22 @@ public final class Cluster {
     List<Acceptor> acceptors = new ArrayList<>();
     List<Proposer> proposers = new ArrayList<>();
     Path logs = Files.createDirectories(Path.of("target", "logs"));
+    // The values are sensitive, and their hashes can be compared only with a common key.
+    Map<String, String> key = Map.of("MESHSPAN_REDACTION_KEY", UUID.randomUUID().toString());
     for (String node : NODES) {
       MeshspanSdk sdk =
-          MeshspanSdk.builder().serviceName("paxos").nodeId(node).asGlobal(false).start();
+          MeshspanSdk.builder()
+              .serviceName("paxos")
+              .nodeId(node)
+              .settings(key)
+              .asGlobal(false)
+              .start();
       sdks.add(sdk);
       acceptors.add(new Acceptor(sdk.meshspan(), logs.resolve(node)));
       proposers.add(new Proposer(sdk.meshspan(), NODES.indexOf(node), acceptors));
+    }
+    if (System.getProperty("bug") != null) {
+      proposers.get(2).ignoreAcceptedValues();
     }
     int slots = Integer.getInteger("slots", 600);
     int decided = 0;
@@ -53,15 +61,11 @@ public final class Cluster {
   }
 
   private static boolean decide(int slot, List<Proposer> proposers) {
-    Set<String> chosen =
-        IntStream.range(0, NODES.size())
-            .map(turn -> (slot + turn) % NODES.size())
-            .mapToObj(i -> proposers.get(i).propose(slot, "order-" + slot + "-" + i))
-            .flatMap(Optional::stream)
-            .collect(Collectors.toSet());
-    if (chosen.size() > 1) {
-      throw new IllegalStateException("the nodes disagree on slot " + slot + ": " + chosen);
+    boolean isDecided = false;
+    for (int turn = 0; turn < NODES.size(); turn++) {
+      int i = (slot + turn) % NODES.size();
+      isDecided |= proposers.get(i).propose(slot, "order-" + slot + "-" + i).isPresent();
     }
-    return !chosen.isEmpty();
+    return isDecided;
   }
 }

@@ -15,12 +15,18 @@ final class Proposer {
   private final PaxosSpans paxos;
   private final List<Acceptor> acceptors;
   private final int index;
+  private boolean ignoresAcceptedValues;
 
   /** Each proposer needs another {@code index}, from 0 and below the number of acceptors. */
   Proposer(Meshspan meshspan, int index, List<Acceptor> acceptors) {
     this.paxos = PaxosSpans.of(meshspan);
     this.acceptors = acceptors;
     this.index = index;
+  }
+
+  /** Plants a classic bug: in phase 2 it proposes its own value, whatever was accepted before. */
+  void ignoreAcceptedValues() {
+    ignoresAcceptedValues = true;
   }
 
   /** Returns the slot's value, which may be another proposer's; empty without a quorum. */
@@ -59,6 +65,7 @@ final class Proposer {
     String value =
         promises.stream()
             .flatMap(each -> each.accepted().stream())
+            .filter(any -> !ignoresAcceptedValues)
             .max(Comparator.comparingLong(Proposal::ballot))
             .map(Proposal::value)
             .orElse(own);

@@ -57,6 +57,20 @@ final class ProposerTest {
     assertThatPaxos(spans).propose().hasOutcome(ProposalOutcome.ADOPTED).hasRounds(2);
   }
 
+  /** Fails with {@code -Dbug}. */
+  @Test
+  void competingProposersChooseOneValue() {
+    Proposer last = proposer(2);
+    if (System.getProperty("bug") != null) {
+      last.ignoreAcceptedValues();
+    }
+
+    proposer(0).propose(7, "red");
+    last.propose(7, "blue");
+
+    assertThatPaxos(spans).satisfiesInvariants();
+  }
+
   @Test
   void withoutAMajorityNothingIsAccepted() throws IOException {
     acceptors.get(1).close();

@@ -4,10 +4,13 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The recorded spans, and how long to wait for further ones. Immutable.
@@ -36,25 +39,46 @@ record Recorded(Supplier<? extends Collection<SpanData>> ended, Duration limit) 
         (all, found) -> Report.wrongCount(found, name, count));
   }
 
+  /** Requires that an invariant has values to compare, and that none is violated. */
+  void satisfy(List<Invariant> invariants) {
+    await(
+        all ->
+            invariants.stream().anyMatch(each -> each.hasValuesIn(all))
+                ? invariants.stream().flatMap(each -> each.violationIn(all).stream()).findFirst()
+                : Optional.of(Report.nothingToCompare(all, invariants)));
+  }
+
   private List<SpanData> await(
       String name,
       List<Condition> conditions,
       IntPredicate isEnough,
       BiFunction<List<SpanData>, List<SpanData>, String> report) {
+    UnaryOperator<List<SpanData>> matching =
+        all ->
+            all.stream()
+                .filter(span -> span.getName().equals(name))
+                .filter(span -> conditions.stream().allMatch(each -> each.holds(span)))
+                .toList();
+    return matching.apply(
+        await(
+            all ->
+                Optional.of(matching.apply(all))
+                    .filter(found -> !isEnough.test(found.size()))
+                    .map(found -> report.apply(all, found))));
+  }
+
+  /** Returns the spans once they give no failure message. */
+  private List<SpanData> await(Function<List<SpanData>, Optional<String>> failure) {
     long end = System.nanoTime() + limit.toNanos();
     while (true) {
       List<SpanData> all = now();
-      List<SpanData> found =
-          all.stream()
-              .filter(span -> span.getName().equals(name))
-              .filter(span -> conditions.stream().allMatch(each -> each.holds(span)))
-              .toList();
-      if (isEnough.test(found.size())) {
-        return found;
+      Optional<String> message = failure.apply(all);
+      if (message.isEmpty()) {
+        return all;
       }
       if (System.nanoTime() - end >= 0) {
         String waited = limit.isZero() ? "" : "\nWaited for " + limit.toMillis() + " ms.";
-        throw new AssertionError(report.apply(all, found) + waited);
+        throw new AssertionError(message.get() + waited);
       }
       pause();
     }

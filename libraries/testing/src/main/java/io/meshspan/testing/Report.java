@@ -35,6 +35,14 @@ final class Report {
         .collect(Collectors.joining(", ", "\n    without ", ""));
   }
 
+  static String nothingToCompare(List<SpanData> all, List<Invariant> invariants) {
+    return invariants.stream()
+            .map(Invariant::input)
+            .distinct()
+            .collect(Collectors.joining(" or ", "No ", " has ended, so no invariant was checked. "))
+        + others(all);
+  }
+
   static String wrongCount(List<SpanData> found, String name, int expected) {
     return String.format("Expected %d %s like this, found %d", expected, name, found.size())
         + list(found, SpanText::of);
@@ -44,7 +52,7 @@ final class Report {
     return "Expected no " + name + ", found " + found.size() + list(found, SpanText::of);
   }
 
-  private static String list(List<SpanData> spans, Function<SpanData, String> text) {
+  static String list(List<SpanData> spans, Function<SpanData, String> text) {
     String lines =
         spans.stream()
             .limit(MAX_SPANS)

@@ -4,6 +4,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Assertions for the recorded spans, by family. Immutable.
@@ -44,6 +45,11 @@ public final class SpansAssert extends FamilyAsserts {
   /** Requires that no span with this name has ended. */
   public void hasNoSpan(String name) {
     recorded.hasNone(name);
+  }
+
+  /** Requires that no invariant is violated, and that at least one has spans to compare. */
+  public void satisfies(Invariant first, Invariant... more) {
+    recorded.satisfy(Stream.concat(Stream.of(first), Stream.of(more)).toList());
   }
 
   /** Requires that no span has ended. */

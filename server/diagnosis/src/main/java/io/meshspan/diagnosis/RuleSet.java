@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis;
 
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.topology.contact.ChildSpan;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The registered rules and their subscriptions. Each rule runs inside a {@link RuleGuard}. */
 final class RuleSet {
@@ -104,6 +106,10 @@ final class RuleSet {
 
   void forEach(Consumer<Rule> action, long now) {
     rules.forEach(each -> each.guard().run(() -> action.accept(each.rule()), now));
+  }
+
+  Stream<BlindSpot> blindSpots() {
+    return rules.stream().flatMap(each -> each.rule().blindSpots());
   }
 
   List<RuleHealth> health(long now) {

@@ -5,10 +5,12 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.RuleHealth;
 import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.detect.SpanRule;
 import io.meshspan.diagnosis.detect.consumers.ConsumerRule;
 import io.meshspan.diagnosis.detect.declared.DeclaredFindings;
 import io.meshspan.diagnosis.detect.declared.DeclaredRule;
 import io.meshspan.diagnosis.detect.declared.ExpectedReports;
+import io.meshspan.diagnosis.detect.declared.InvariantRule;
 import io.meshspan.diagnosis.detect.declared.OwnRules;
 import io.meshspan.diagnosis.detect.jvm.RuntimeRule;
 import io.meshspan.diagnosis.detect.ledger.ContractCalls;
@@ -24,6 +26,7 @@ import io.meshspan.diagnosis.detect.links.TcpStallRule;
 import io.meshspan.diagnosis.detect.ml.ModelRule;
 import io.meshspan.diagnosis.detect.nodes.AbsenceRule;
 import io.meshspan.diagnosis.detect.nodes.ClockRule;
+import io.meshspan.diagnosis.detect.nodes.GroupViews;
 import io.meshspan.diagnosis.detect.nodes.NoDataRule;
 import io.meshspan.diagnosis.detect.nodes.SlowMemberRule;
 import io.meshspan.diagnosis.detect.nodes.SlowReplicaRule;
@@ -142,11 +145,7 @@ final class Rules {
         kinds.byName().values().stream().filter(kinds::declaresNamesOf).toList();
     undeclared = kinds.byName().values().stream().filter(it -> !kinds.declaresNamesOf(it)).toList();
     addDeclared(declared);
-    own =
-        rules.add(
-            "own-rules",
-            new OwnRules(
-                this::findingsOf, (kind, each) -> new SlowMemberRule(reporter, kind, each)));
+    own = rules.add("own-rules", new OwnRules(this::findingsOf, this::comparisonOf));
     rules.add("absence", new AbsenceRule(nodes, reporter));
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
@@ -209,8 +208,8 @@ final class Rules {
     rules.add("own-rules", own.comparisons());
     for (FindingKind kind : declared) {
       for (Evidence each : kind.evidence()) {
-        if (!each.slow().isEmpty() && !each.sentence().isEmpty()) {
-          rules.add(kind.name(), new SlowMemberRule(reporter, kind, each));
+        if (each.isComparison() && !each.sentence().isEmpty()) {
+          rules.add(kind.name(), comparisonOf(kind, each));
         }
       }
     }
@@ -226,7 +225,9 @@ final class Rules {
     rules.add("runtime", new JvmExplainer(runtime.index(), log, reporter::kinds, linker, causes));
     rules.add("requests", explainer);
     rules.add("requests", new ExampleExplainer(activities, log, reporter::kinds, causes));
-    rules.add("raft", new Takeovers(groups, log, reporter::kinds));
+    Takeovers takeovers = rules.add("raft", new Takeovers(groups, log, reporter::kinds));
+    Runnable onNodeDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES);
+    GroupViews views = rules.add("nodes", new GroupViews(nodes, takeovers::add, onNodeDropped));
     vitals =
         new VitalsReader(
             log,
@@ -236,6 +237,7 @@ final class Rules {
             consumers.groups(),
             rings,
             groups,
+            views,
             requests.graph(),
             runtime.index());
   }
@@ -261,6 +263,13 @@ final class Rules {
   private DeclaredFindings findingsOf(FindingKind kind) {
     return new DeclaredFindings(
         kind, nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS));
+  }
+
+  private SpanRule comparisonOf(FindingKind kind, Evidence evidence) {
+    Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS);
+    return evidence.invariant().isPresent()
+        ? new InvariantRule(kind, evidence, nodes, reporter, onDropped)
+        : new SlowMemberRule(reporter, kind, evidence);
   }
 
   /** Applies settings. Rules keep what they have learnt. */
@@ -438,7 +447,7 @@ final class Rules {
 
   /** The blind spots that have a sentence of their own. */
   public Stream<BlindSpot> namedBlindSpots() {
-    return Stream.concat(watchers().gaps().map(BlindSpot::ofWatcher), own.blindSpots());
+    return Stream.concat(watchers().gaps().map(BlindSpot::ofWatcher), rules.blindSpots());
   }
 
   public Rhythms rhythms() {

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis;
 import io.meshspan.diagnosis.detect.consumers.ConsumerGroups;
 import io.meshspan.diagnosis.detect.jvm.EvidenceIndex;
 import io.meshspan.diagnosis.detect.jvm.ServiceEvidence;
+import io.meshspan.diagnosis.detect.nodes.GroupViews;
 import io.meshspan.diagnosis.detect.raft.ElectionTracker;
 import io.meshspan.diagnosis.detect.replication.ServerRule;
 import io.meshspan.diagnosis.detect.replication.WatcherStatuses;
@@ -35,6 +36,7 @@ record VitalsReader(
     ConsumerGroups consumers,
     RingRule rings,
     ElectionTracker elections,
+    GroupViews views,
     RequestGraph requests,
     EvidenceIndex jvms) {
 
@@ -49,7 +51,8 @@ record VitalsReader(
                             it.plus(List.of(), watchers.gapsOf(it.mesh(), now).stream().toList())),
                 rings.readings(now),
                 servers.quorums(now),
-                elections.readings())
+                elections.readings(),
+                views.readings(now))
             .flatMap(each -> each)
             .collect(Collectors.groupingBy(ClusterReading::mesh));
     Map<MeshId, Set<String>> processOnly =

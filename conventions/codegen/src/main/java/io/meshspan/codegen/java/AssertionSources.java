@@ -22,7 +22,9 @@ public final class AssertionSources {
   /** Generates the sources. */
   public static List<GeneratedFile> of(Registry registry) {
     List<GeneratedFile> files = new ArrayList<>();
-    registry.families().forEach(family -> files.add(family(JavaPackages.BUILT_IN, family)));
+    registry
+        .families()
+        .forEach(family -> files.add(family(JavaPackages.BUILT_IN, registry, family)));
     files.add(families(registry));
     return files;
   }
@@ -50,7 +52,7 @@ public final class AssertionSources {
     return file.line("}").finish();
   }
 
-  static GeneratedFile family(JavaPackages packages, FamilyDefinition family) {
+  static GeneratedFile family(JavaPackages packages, Registry registry, FamilyDefinition family) {
     String type = familyClass(family);
     JavaFile file =
         family.isOwn()
@@ -65,6 +67,7 @@ public final class AssertionSources {
     if (family.isOwn()) {
       factories(file, family);
     }
+    InvariantsSource.addTo(file, registry, family);
     family.spans().forEach(span -> operation(file, span));
     family.spans().forEach(span -> span(file, span));
     return file.line("}").finish();

@@ -34,7 +34,7 @@ public final class OwnSources {
       List<GeneratedFile> main = new ArrayList<>();
       JavaSources.addFamily(packages, registry, family, main);
       main.forEach(each -> files.add(in(MAIN, each)));
-      files.add(in(TEST, AssertionSources.family(packages, family)));
+      files.add(in(TEST, AssertionSources.family(packages, registry, family)));
       files.add(in(RESOURCES, FamilyDescriptor.of(packages, registry, family)));
     }
     files.add(in(RESOURCES, FamilyDescriptor.index(packages.own())));

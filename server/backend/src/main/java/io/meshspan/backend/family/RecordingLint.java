@@ -13,10 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Compares recorded spans with the registry. A file has no arrival times, so clocks are compared
- * through the calls between processes. Not thread-safe.
+ * Compares recorded spans with the registry and its invariants. A file has no arrival times, so
+ * clocks are compared through the calls between processes. Not thread-safe.
  */
 public final class RecordingLint {
   /**
@@ -26,16 +27,19 @@ public final class RecordingLint {
 
   private final LintLog log;
   private final long now;
+  private final RecordedInvariants invariants;
   private final Map<Resource, List<Span>> bySender = new LinkedHashMap<>();
 
   public RecordingLint(Families families, boolean allowsUndeclared, Instant now) {
     this.log = new LintLog(families, allowsUndeclared);
+    this.invariants = new RecordedInvariants(families);
     this.now = ChronoUnit.NANOS.between(Instant.EPOCH, now);
   }
 
   /** Checks a span, and keeps only its IDs and times. */
   public void add(Span span) {
     log.check(span, now);
+    invariants.add(span);
     List<Span> sent = bySender.computeIfAbsent(span.resource(), any -> new ArrayList<>());
     sent.add(
         Span.builder(span.traceId(), span.spanId(), "")
@@ -56,7 +60,12 @@ public final class RecordingLint {
           clockProblem(newest.startEpochNanos(), offsets.of(sender))
               .ifPresent(message -> log.addClock(newest, spans.size(), message, now));
         });
-    return log.report();
+    LintReport report = log.report();
+    return new LintReport(
+        report.spansChecked(),
+        report.otherSpans(),
+        Stream.concat(report.problems().stream(), invariants.problems(now)).toList(),
+        report.isPartial());
   }
 
   private Optional<String> clockProblem(long newest, long offset) {

@@ -46,6 +46,7 @@ public record BlindSpot(Reason reason, long count, String sentence) {
         false,
         "The settings file has a mistake, so its earlier settings apply. The backend's log names it."),
     RULES_WITHOUT_SPANS(false, "Rules whose span, event or attributes have not been seen: %,d."),
+    INCOMPARABLE_HASHES(false, "Invariants whose values may be hashed with different keys: %,d."),
     IGNORED_KINDS(false, "Kinds of finding that the settings leave out: %,d."),
     IGNORED_SERVICES(true, "Spans of services that the settings leave out: %,d."),
     REPLICAS_LEFT(
@@ -113,6 +114,19 @@ public record BlindSpot(Reason reason, long count, String sentence) {
         Reason.RULES_WITHOUT_SPANS,
         1,
         "The rule " + kind + " has seen no " + unseen + ". Check for a typo.");
+  }
+
+  /** An invariant whose values are hashes, perhaps with different keys. */
+  public static BlindSpot ofHashes(String kind, String attribute) {
+    return new BlindSpot(
+        Reason.INCOMPARABLE_HASHES,
+        1,
+        "The rule "
+            + kind
+            + " cannot compare the hashes of "
+            + attribute
+            + ": some processes have never sent an equal one."
+            + " Give all the same MESHSPAN_REDACTION_KEY.");
   }
 
   public static BlindSpot ofWatcher(String sentence) {

@@ -1,11 +1,13 @@
 package io.meshspan.diagnosis.detect;
 
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.topology.contact.ChildSpan;
 import io.meshspan.diagnosis.topology.contact.Contact;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Detects one kind of fault, or a few related ones. {@code Rules} registers all rules. */
 public interface Rule {
@@ -49,4 +51,9 @@ public interface Rule {
 
   /** Reports and ends findings. Called twice a second. */
   default void evaluate(long now) {}
+
+  /** What keeps it from firing, and has a sentence of its own. */
+  default Stream<BlindSpot> blindSpots() {
+    return Stream.empty();
+  }
 }

@@ -27,6 +27,7 @@ public record Evidence(
     List<Condition> unless,
     String event,
     String slow,
+    Optional<Invariant> invariant,
     List<String> about,
     List<String> measure,
     String sentence,
@@ -43,6 +44,7 @@ public record Evidence(
         oneOrMany(json.path("unless")).map(Condition::of).toList(),
         json.path("event").asText(),
         json.path("slow").asText(),
+        Invariant.of(json),
         oneOrMany((json.has("about") ? json : kind).path("about")).map(JsonNode::asText).toList(),
         oneOrMany(json.path(json.has("measure") ? "measure" : "attribute"))
             .map(JsonNode::asText)
@@ -53,6 +55,11 @@ public record Evidence(
 
   private static Stream<JsonNode> oneOrMany(JsonNode json) {
     return json.isArray() || json.isMissingNode() ? json.valueStream() : Stream.of(json);
+  }
+
+  /** Whether it compares spans, instead of testing each alone. */
+  public boolean isComparison() {
+    return !slow.isEmpty() || invariant.isPresent();
   }
 
   public boolean hasKindOf(Span candidate) {

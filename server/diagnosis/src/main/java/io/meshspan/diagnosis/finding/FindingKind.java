@@ -84,9 +84,14 @@ public record FindingKind(
         Placeholder.allIn(
                 entry.slow().isEmpty() ? entry.sentence().replaceAll(" \\([^()]+\\)", "") : "")
             .filter(each -> each.fallback().isEmpty())
+            .filter(each -> entry.invariant().isEmpty() || !each.name().equals(Placeholder.SIDES))
             .flatMap(Placeholder::attributes);
+    Stream<String> compared =
+        entry.invariant().stream()
+            .flatMap(each -> Stream.concat(Stream.of(each.attribute()), each.per().stream()));
     return Stream.concat(
-            Stream.of(tested, shown, Stream.of(entry.slow(), same)).flatMap(it -> it.map(List::of)),
+            Stream.of(tested, shown, compared, Stream.of(entry.slow(), same))
+                .flatMap(it -> it.map(List::of)),
             Stream.of(entry.about(), entry.measure()))
         .filter(
             each ->
@@ -98,8 +103,12 @@ public record FindingKind(
   /** The evidence that is a finding by itself, without a rule in Java. */
   public List<Evidence> declared() {
     return evidence.stream()
-        .filter(each -> !each.sentence().isEmpty() && each.slow().isEmpty())
+        .filter(each -> !each.sentence().isEmpty() && !each.isComparison())
         .toList();
+  }
+
+  public List<Invariant> invariants() {
+    return evidence.stream().flatMap(each -> each.invariant().stream()).toList();
   }
 
   /** Whether spans of this name are among its evidence. */

@@ -170,6 +170,7 @@ public final class Reporter {
     if (!limits.has(Limit.FOR)
         || kind.limits().has(Limit.FOR)
         || !kind.declared().isEmpty()
+        || !kind.invariants().isEmpty()
         || log.isOpen(key)) {
       return false;
     }

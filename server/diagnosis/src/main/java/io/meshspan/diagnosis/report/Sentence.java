@@ -68,6 +68,9 @@ public enum Sentence {
   SPANS_FROM_PAST(
       "{0}'s clock is about {1} behind the backend's, or its spans are held up that long."),
 
+  SPLIT_OR_TWO_CLUSTERS(
+      "{0} They have never listed each other: either they cannot discover each other,"
+          + " or they are separate clusters that each need their own service.namespace."),
   THE_ONLY_GROUP("Raft"),
   GROUP("The Raft group {0}"),
   SPLIT_VOTE("{0} has no leader: {1} election attempts failed in terms {2} to {3}."),
@@ -79,6 +82,7 @@ public enum Sentence {
   NO_LEADER_AMONG("{0} has had no leader for {1}, though {2} are looking for one."),
   NO_LEADER_FOUND("{0} has no leader that any of the {1} reporting servers can reach."),
   LOST_LEADER("{0} has had no quorum leader for {1}, so it receives no new commits."),
+  OTHERS_HAVE_LEADER("{0} The other side, {1}, is led by {2}."),
   STALLED_LOG("{0} is the leader, but has committed nothing for {1}, though entries are waiting."),
   LOG_WENT_BACK(
       "{0}'s log went back from {1} to {2}: {3} restarted without its data, and is the leader."),
@@ -89,6 +93,7 @@ public enum Sentence {
   EXPIRED_SESSIONS("The sessions of {0} clients have expired."),
   UNSTABLE_LEADER("{0} has elected {1} leaders in {2}: {3}."),
   TAKEOVER("{0} lost its leader {1}; {2} took over."),
+  NEW_COORDINATOR("{0} was the coordinator; {1} took over."),
   ELECTED("{0} was elected leader."),
   ELECTED_FOR_TERM("{0} was elected leader for term {1}."),
 

@@ -5,6 +5,7 @@ import static io.meshspan.conventions.yaml.Spelling.quote;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.conventions.rule.FindingDefinition;
+import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.conventions.rule.Placeholder;
 import io.meshspan.conventions.rule.RuleOrigin;
 import io.meshspan.conventions.rule.RuleParser;
@@ -261,9 +262,20 @@ final class RuleSettingsParser {
   }
 
   private static boolean reads(FindingKind kind, Limit limit) {
-    return limit == Limit.THRESHOLD
-        ? kind.threshold().isPresent()
-        : limit == Limit.FOR || !kind.declared().isEmpty();
+    if (limit == Limit.THRESHOLD) {
+      return kind.threshold().isPresent();
+    }
+    if (kind.invariants().isEmpty() || !kind.declared().isEmpty()) {
+      return limit == Limit.FOR || !kind.declared().isEmpty();
+    }
+    Set<InvariantType> readers =
+        switch (limit) {
+          case FOR, GAP -> Set.of(InvariantType.CONVERGES);
+          case REPORTS -> Set.of(InvariantType.UNIQUE);
+          case KEEP -> Set.of(InvariantType.values());
+          default -> Set.of();
+        };
+    return kind.invariants().stream().anyMatch(each -> readers.contains(each.type()));
   }
 
   private static String keysOf(FindingKind kind) {

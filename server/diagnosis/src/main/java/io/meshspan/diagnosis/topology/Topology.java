@@ -24,6 +24,7 @@ public final class Topology {
   private final Nodes nodes;
   private final GroupScopes groupScopes;
   private final Connectivity connectivity = new Connectivity();
+  private final RaftGroups raftGroups = new RaftGroups();
   private final Map<FindingKey, Upstream> upstream = new HashMap<>();
   private final Map<FindingKey, Set<Place>> downstream = new HashMap<>();
   private final Map<FindingKey, Optional<FindingKey>> traced = new HashMap<>();
@@ -39,6 +40,10 @@ public final class Topology {
 
   public Connectivity connectivity() {
     return connectivity;
+  }
+
+  public RaftGroups raftGroups() {
+    return raftGroups;
   }
 
   public GroupScopes groupScopes() {

@@ -80,6 +80,12 @@ public record Figure(
     return of(Name.LEADER, 0, "none").when(true, level, "No leader");
   }
 
+  /** The level applies if a group lacks its leader. */
+  public static Figure groupsWithLeader(long led, long total, Level level) {
+    return of(Name.GROUPS_WITH_LEADER, (double) led, led + "/" + total)
+        .when(led < total, level, count(total - led, "group") + " without leader");
+  }
+
   /** For example {@code 1,200 partitions}. */
   public static String count(long number, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");

@@ -28,7 +28,7 @@ public record Vitals(
     BROKERS,
     RING,
     RAFT,
-    /** Members that report no status. */
+    /** Members without a quorum or replicated partitions. */
     NODES,
     SERVICE
   }

@@ -102,12 +102,17 @@ public final class DeclaredFindings {
       if (reporter.isOpen(each.key)) {
         reported.add(each.key);
       }
-      if (isOwn && !kind.check().isEmpty()) {
-        reporter.annotate(each.key, List.of(new Note(Note.Type.CHECK, kind.check())));
-      }
+      addCheck(kind, each.key, reporter);
     }
     updated.clear();
     subjects.values().removeIf(each -> each.expire(now));
+  }
+
+  /** The finding of a user's rule keeps its advice as a note, since the rule may be removed. */
+  static void addCheck(FindingKind kind, FindingKey key, Reporter reporter) {
+    if (!kind.check().isEmpty() && !FindingKinds.ofBuild().byName().containsKey(kind.name())) {
+      reporter.setCheck(key, Optional.of(new Note(Note.Type.CHECK, kind.check())));
+    }
   }
 
   /** Ends the open findings, because the kind is no longer declared. */

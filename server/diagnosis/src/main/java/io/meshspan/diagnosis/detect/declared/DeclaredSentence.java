@@ -4,24 +4,26 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.conventions.rule.Placeholder;
 import io.meshspan.diagnosis.finding.FindingKind;
-import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.report.Episode;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.store.model.AttributeValue;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fills in a declared sentence. The manual's page on rules lists the placeholders. */
-record DeclaredSentence(
-    FindingKind kind, Subject subject, Collection<String> nodes, Episode<SpanReport> episode) {
+/**
+ * Fills in a declared sentence. The manual's page on rules lists the placeholders.
+ *
+ * @param latest gives the attributes
+ * @param given the other placeholders, such as {@code subject}
+ */
+record DeclaredSentence(FindingKind kind, SpanReport latest, Map<String, Object> given) {
   private static final Pattern PARENTHESES = Pattern.compile(" \\(([^()]+)\\)");
   private static final Pattern WHOLE = Pattern.compile("^(-?\\d+)\\.0$");
   private static final int MAX_LISTED = 3;
@@ -29,7 +31,7 @@ record DeclaredSentence(
   Statement statement() {
     String template =
         PARENTHESES
-            .matcher(episode.latest().evidence().sentence())
+            .matcher(latest.evidence().sentence())
             .replaceAll(each -> Matcher.quoteReplacement(knownParts(each.group(1))));
     return new Statement(template, key -> value(Placeholder.of(key)).orElse("?"));
   }
@@ -44,23 +46,16 @@ record DeclaredSentence(
   }
 
   private Optional<Object> value(Placeholder placeholder) {
-    return switch (placeholder.name()) {
-      case "subject" -> Optional.of(subject.text());
-      case "node" -> Optional.of(episode.latest().node());
-      case "nodes" -> Optional.of(nodes);
-      case "lasted" -> Optional.of(Duration.ofNanos(episode.duration()));
-      case "first" -> format(placeholder, measureOf(episode.first()));
-      case "peak" -> format(placeholder, measureOf(episode.worst()));
-      default -> format(placeholder, episode.latest().get(placeholder.name()));
-    };
-  }
-
-  private static AttributeValue measureOf(SpanReport report) {
-    return report.firstOf(report.evidence().measure());
+    String name = placeholder.name();
+    Object value = name.equals("node") ? latest.node() : given.get(name);
+    if (value == null) {
+      return format(placeholder, latest.get(name));
+    }
+    return value instanceof AttributeValue it ? format(placeholder, it) : Optional.of(value);
   }
 
   private Optional<Object> format(Placeholder placeholder, AttributeValue value) {
-    double whole = Attributes.number(episode.latest().get(placeholder.whole()));
+    double whole = Attributes.number(latest.get(placeholder.whole()));
     double number = Attributes.number(value);
     String text =
         value instanceof AttributeValue.ArrayValue list

@@ -32,7 +32,7 @@ public final class OwnRules implements Rule {
   private final Map<FindingKind, Running> byKind = new LinkedHashMap<>();
   private List<Subscription> subscriptions = List.of();
 
-  /** The second function creates the rule for evidence with {@code slow}. */
+  /** The second function creates the rule for evidence that compares spans. */
   public OwnRules(
       Function<FindingKind, DeclaredFindings> findingsOf,
       BiFunction<FindingKind, Evidence, SpanRule> comparisonOf) {
@@ -55,7 +55,7 @@ public final class OwnRules implements Rule {
     Running running = new Running(findingsOf.apply(kind), new ArrayList<>(), new ArrayList<>());
     for (Evidence each : kind.evidence()) {
       Handler handler = (span, node, now) -> running.findings().onSpan(each, span, node, now);
-      if (!each.slow().isEmpty()) {
+      if (each.isComparison()) {
         SpanRule comparison = comparisonOf.apply(kind, each);
         running.comparisons().add(comparison);
         handler = comparison;
@@ -92,7 +92,7 @@ public final class OwnRules implements Rule {
     byKind.values().forEach(each -> each.findings().evaluate(now));
   }
 
-  /** Evaluates the evidence with {@code slow}, which must wait while spans are delayed. */
+  /** Evaluates the evidence that compares spans, which must wait while spans are delayed. */
   public Rule comparisons() {
     return new Rule() {
       @Override
@@ -104,10 +104,18 @@ public final class OwnRules implements Rule {
       public void evaluate(long now) {
         byKind.values().forEach(it -> it.comparisons().forEach(each -> each.evaluate(now)));
       }
+
+      @Override
+      public Stream<BlindSpot> blindSpots() {
+        return byKind.values().stream()
+            .flatMap(each -> each.comparisons().stream())
+            .flatMap(Rule::blindSpots);
+      }
     };
   }
 
   /** One for each kind with a name that no span has had. */
+  @Override
   public Stream<BlindSpot> blindSpots() {
     return byKind.entrySet().stream()
         .flatMap(

@@ -54,6 +54,12 @@ record SpanReport(Evidence evidence, Span span, List<Attribute> ofEvent, Node no
         .orElse(null);
   }
 
+  /** The attribute that says how bad the fault is; an empty text if the span lacks it. */
+  AttributeValue measure() {
+    AttributeValue value = firstOf(evidence.measure());
+    return value == null ? new AttributeValue.StringValue("") : value;
+  }
+
   /** How bad the fault is; 0 if the span does not say. */
   double severity() {
     double value = Attributes.number(firstOf(evidence.measure()));

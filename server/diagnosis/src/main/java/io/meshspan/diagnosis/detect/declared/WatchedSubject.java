@@ -12,7 +12,9 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Episode;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.store.model.Span;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -181,7 +183,7 @@ final class WatchedSubject {
             isHint ? Confidence.POSSIBLE : kind.confidence(),
             Math.max(worst.since(), quietAt),
             lasting.stream().mapToLong(Episode::until).max().orElseThrow(),
-            new DeclaredSentence(kind, key.subjects().get(0), nodes, worst).statement(),
+            statementOf(worst, nodes),
             List.of(SpanRef.of(example.span(), example.node().name())));
     if (isOpen || hasRoom.getAsBoolean()) {
       reporter.report(detection, worst.keepFor(limits), now);
@@ -189,5 +191,16 @@ final class WatchedSubject {
     } else {
       reporter.fold(detection, worst.keepFor(limits), now);
     }
+  }
+
+  private Statement statementOf(Episode<SpanReport> episode, Collection<String> nodes) {
+    Map<String, Object> given =
+        Map.of(
+            "subject", key.subjects().get(0).text(),
+            "nodes", nodes,
+            "lasted", Duration.ofNanos(episode.duration()),
+            "first", episode.first().measure(),
+            "peak", episode.worst().measure());
+    return new DeclaredSentence(kind, episode.latest(), given).statement();
   }
 }

@@ -44,6 +44,12 @@ public final class PeerReports implements Rule {
           name,
           (span, node, now) -> nodes.alias(Attributes.text(span, AttributeNames.SPIFFE_ID), node));
     }
+    for (String name : List.of(SpanNames.RAFT_STATUS, SpanNames.MESH_VIEW)) {
+      spans.add(
+          name,
+          (span, node, now) ->
+              nodes.alias(Attributes.text(span, AttributeNames.MESH_MEMBER_ID), node));
+    }
     spans.addContacts(
         contact -> {
           if (contact.isCall()) {

@@ -5,13 +5,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.RaftStatuses;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
@@ -26,10 +25,8 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,8 +37,8 @@ public final class ElectionTracker implements Rule {
   /** Older failed candidacies are ignored. */
   private static final long STALE = MINUTE;
 
-  private static final int MAX_GROUPS = 10_000;
-  private static final int MAX_NAME = 200;
+  /** The rule on elections reports in each of its rounds, unless it waits for delayed spans. */
+  private static final long REPORT_VALIDITY = 5 * SECOND;
 
   /** Spans of the old term may still be on their way for this long. */
   private static final long OVERLAP = 2 * SECOND;
@@ -52,10 +49,8 @@ public final class ElectionTracker implements Rule {
   private final Set<GroupElections> failing = new LinkedHashSet<>();
   private final List<Listener> listeners = new ArrayList<>();
 
-  /** The id of each mesh's only named group; empty if it has several. */
-  private final Map<MeshId, Optional<String>> onlyGroup = new HashMap<>();
-
   private GroupElections last;
+  private long evaluatedAt;
 
   private record Key(MeshId mesh, String id) {}
 
@@ -72,8 +67,14 @@ public final class ElectionTracker implements Rule {
     this.reporter = reporter;
     this.groups =
         new BoundedMap<Key, GroupElections>(
-                MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted)
+                RaftGroups.MAX_GROUPS, group -> group.usedAt, onActiveDropped, this::onEvicted)
             .sparing(group -> group.isReported || group.failing != null);
+    reporter.topology().raftGroups().setReportedByElections(this::isReported);
+  }
+
+  private boolean isReported(MeshId mesh, String id) {
+    GroupElections group = groups.get(new Key(mesh, id));
+    return group != null && group.isReported && evaluatedAt - group.reportedAt < REPORT_VALIDITY;
   }
 
   private void onEvicted(GroupElections group) {
@@ -91,10 +92,11 @@ public final class ElectionTracker implements Rule {
     spans.add(SpanNames.RAFT_LOG_REPLICATE, this::onReplication);
     spans.add(SpanNames.RAFT_LEADER_ELECTION, this::onElection);
     spans.add(SpanNames.RAFT_PRE_VOTE, this::onPreVote);
+    spans.add(SpanNames.RAFT_STATUS, this::onStatus);
   }
 
   private GroupElections groupOf(Span span, Node node, long now) {
-    String id = Texts.shortened(Attributes.text(span, AttributeNames.RAFT_GROUP_ID), MAX_NAME);
+    String id = RaftStatuses.groupOf(span);
     if (last == null || !last.id.equals(id) || !last.mesh.equals(node.mesh())) {
       last = groups.getOrAdd(new Key(node.mesh(), id), key -> create(key, now), now);
     }
@@ -104,24 +106,13 @@ public final class ElectionTracker implements Rule {
   }
 
   private GroupElections create(Key key, long now) {
-    if (onlyGroup.size() > MAX_GROUPS) {
-      onlyGroup.clear();
-    }
-    if (!key.id().isEmpty()) {
-      onlyGroup.merge(
-          key.mesh(), Optional.of(key.id()), (one, other) -> one.filter(key.id()::equals));
-    }
+    reporter.topology().raftGroups().add(key.mesh(), key.id());
     return new GroupElections(key.mesh(), key.id(), now);
   }
 
   /** Chooses the subjects of a group's findings. They must not change while one is open. */
   public void name(GroupElections group) {
-    boolean isOneOfSeveral =
-        !group.id.isEmpty() && onlyGroup.getOrDefault(group.mesh, Optional.empty()).isEmpty();
-    group.subjects =
-        isOneOfSeveral
-            ? List.of(Subject.Whole.MESH, new Subject.OfGroup(group.id))
-            : List.of(Subject.Whole.MESH);
+    group.subjects = reporter.topology().raftGroups().subjectsOf(group.mesh, group.id);
   }
 
   /** A group's name in a sentence. */
@@ -221,12 +212,45 @@ public final class ElectionTracker implements Rule {
     }
   }
 
-  private void onElected(GroupElections group, Span span, Node node, double term, long now) {
+  /** A leader's first status in a term stands for its election, which may have no span. */
+  private void onStatus(Span span, Node node, long now) {
+    if (RaftStatuses.reportsStatus(span)
+        || !Attributes.text(span, AttributeNames.RAFT_ROLE).equals(EnumValues.RAFT_ROLE_LEADER)) {
+      return;
+    }
+    GroupElections group = groupOf(span, node, now);
+    group.hasStatus = true;
+    long term = termOf(span);
+    // Terms start again when a group is set up anew.
+    boolean isNew =
+        group
+            .leadership
+            .leader()
+            .filter(
+                old ->
+                    term > old.term()
+                        || (term < old.term()
+                            && span.startEpochNanos() - old.startEpochNanos() > STALE))
+            .isPresent();
+    if (isNew) {
+      onNewLeader(group, span, node, now);
+      group.termOfStatus = term;
+    }
+    group.leadership.add(new Claim<>(node, term, span.startEpochNanos(), isNew));
+  }
+
+  private void onNewLeader(GroupElections group, Span span, Node node, long now) {
     group
         .leadership
         .leaderBefore(termOf(span))
         .ifPresent(
             old -> listeners.forEach(each -> each.onElected(group, old.source(), node, span, now)));
+  }
+
+  private void onElected(GroupElections group, Span span, Node node, double term, long now) {
+    if (group.termOfStatus != termOf(span)) {
+      onNewLeader(group, span, node, now);
+    }
     addClaim(group, span, node, EnumValues.RAFT_ELECTION_OUTCOME_WON);
     group.hasHadLeader = true;
     group.ownName =
@@ -267,6 +291,7 @@ public final class ElectionTracker implements Rule {
 
   @Override
   public void evaluate(long now) {
+    evaluatedAt = now;
     // The candidates have given up or are gone, and the group may just be idle.
     failing.stream()
         .filter(group -> now - group.failing.lastAt > STALE)
@@ -288,10 +313,10 @@ public final class ElectionTracker implements Rule {
     return failing.stream().anyMatch(group -> group.isForming(now));
   }
 
-  /** One reading for the groups of each mesh. */
+  /** One reading for the groups of each mesh that report no status. */
   public Stream<ClusterReading> readings() {
     return all().stream()
-        .filter(group -> !group.servers.stream().allMatch(Node::isRetired))
+        .filter(group -> !group.hasStatus && !group.servers.stream().allMatch(Node::isRetired))
         .collect(Collectors.groupingBy(group -> group.mesh))
         .values()
         .stream()

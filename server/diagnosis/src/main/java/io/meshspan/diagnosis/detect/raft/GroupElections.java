@@ -35,6 +35,7 @@ public final class GroupElections {
   boolean hasHadLeader;
   boolean hasCommitted;
   boolean holdsElections;
+  boolean hasStatus;
 
   /** When it last committed or elected a leader. */
   long progressAt;
@@ -53,6 +54,11 @@ public final class GroupElections {
 
   /** Whether it has a finding that its next commit ends. */
   boolean isReported;
+
+  long reportedAt = NEVER;
+
+  /** The latest term whose election is known from a status. */
+  long termOfStatus = NEVER;
 
   /** Consecutive failed candidacies. */
   static final class Candidacies {

@@ -31,10 +31,7 @@ record GroupFigures(List<GroupElections> groups, Reporter reporter) {
     long leaderless = groups.stream().filter(this::isLeaderless).count();
     // Some spans of a mesh's only group may lack its id.
     if (groups.stream().filter(each -> !each.id.isEmpty()).count() > 1) {
-      long led = groups.size() - leaderless;
-      return Figure.of(Name.GROUPS_WITH_LEADER, (double) led, led + "/" + groups.size())
-          .when(
-              leaderless > 0, Level.OUTAGE, Figure.count(leaderless, "group") + " without leader");
+      return Figure.groupsWithLeader(groups.size() - leaderless, groups.size(), Level.OUTAGE);
     }
     if (leaderless > 0) {
       return Figure.noLeader(Level.OUTAGE);

@@ -125,6 +125,7 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
       GroupElections group, String kind, Confidence confidence, Statement statement, long now) {
     GroupElections.Candidacies failed = group.failing;
     group.isReported = true;
+    group.reportedAt = now;
     reporter.report(
         new Detection(
             group.findingKey(kind),
@@ -194,6 +195,7 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
         groups.name(group);
       }
       group.isReported = true;
+      group.reportedAt = now;
       reporter.report(
           new Detection(
               group.findingKey(NO_LEADER),

@@ -3,8 +3,10 @@ package io.meshspan.diagnosis.detect.replication;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static io.meshspan.model.names.AttributeNames.MESH_MEMBER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_WAIT_TIME;
 import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
+import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
 import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -21,7 +23,9 @@ import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Vitals;
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
@@ -31,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One consensus group, as its servers describe it in {@code raft.status}. */
@@ -47,12 +53,19 @@ final class Quorum {
   private final Nodes nodes;
   private final Reporter reporter;
   private final MeshId mesh;
-  private final Statement name;
+  private final String id;
+  private final Consensus protocol;
   private final long firstSeenAt;
   private final Map<Node, Member> members = new LinkedHashMap<>();
   private final QuorumLosses losses;
   private long leaderlessAt = NEVER;
   private boolean wasMajorityLost;
+
+  /** Those of its findings; they must not change while one is open. */
+  private List<Subject> subjects = List.of(Subject.Whole.MESH);
+
+  private boolean hasFinding;
+  long usedAt;
 
   private static final class Member {
     ReceivedSpan status;
@@ -62,20 +75,62 @@ final class Quorum {
     ReceivedSpan firstWithoutLeader;
 
     boolean isVoter() {
-      return status.names(RAFT_VOTERS).contains(status.node().name());
+      List<String> voters = status.names(RAFT_VOTERS);
+      return voters.isEmpty()
+          ? !status.fields().text(RAFT_ROLE).equals(EnumValues.RAFT_ROLE_OBSERVER)
+          : voters.contains(status.node().name())
+              || voters.contains(status.fields().text(MESH_MEMBER_ID));
     }
   }
 
-  Quorum(Nodes nodes, Reporter reporter, MeshId mesh, Statement name, long now) {
+  Quorum(Nodes nodes, Reporter reporter, MeshId mesh, String id, Consensus protocol, long now) {
     this.nodes = nodes;
     this.reporter = reporter;
     this.mesh = mesh;
-    this.name = name;
+    this.id = id;
+    this.protocol = protocol;
     this.firstSeenAt = now;
-    this.losses = new QuorumLosses(reporter);
+    this.losses = new QuorumLosses(reporter, this);
+    reporter.topology().raftGroups().add(mesh, id);
+  }
+
+  FindingKey findingKey(String kind) {
+    return new FindingKey(mesh, kind, subjects);
+  }
+
+  /** The group's name at the start of a sentence. */
+  Statement name() {
+    if (!protocol.protocol().isEmpty()) {
+      return Sentence.NAMED_GROUP.with(protocol.group());
+    }
+    return subjects.size() > 1 ? Sentence.GROUP.with(id) : Sentence.THE_ONLY_GROUP.with();
+  }
+
+  boolean hasFinding() {
+    return hasFinding;
+  }
+
+  private boolean isReportedByElections() {
+    return reporter.topology().raftGroups().isReportedByElections(mesh, id);
+  }
+
+  private boolean isOpen(String... kinds) {
+    return Stream.of(kinds).map(this::findingKey).anyMatch(reporter::isOpen);
+  }
+
+  /** The voters in a status. If it lists none, all servers that have reported are the voters. */
+  private List<String> votersIn(ReceivedSpan status) {
+    List<String> listed = status.names(RAFT_VOTERS);
+    return !listed.isEmpty()
+        ? listed
+        : members.values().stream()
+            .filter(Member::isVoter)
+            .map(it -> it.status.node().name())
+            .toList();
   }
 
   void onStatus(Span span, Node node, long now) {
+    usedAt = now;
     Member member = members.computeIfAbsent(node, any -> new Member());
     if (member.status != null && member.status.isNewerThan(span, now)) {
       return;
@@ -100,13 +155,12 @@ final class Quorum {
   ClusterReading read(long now) {
     List<ReceivedSpan> recent =
         members.values().stream().map(each -> each.status).filter(it -> it.isRecent(now)).toList();
-    boolean isLeaderless =
-        reporter.isOpen(FindingKey.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH));
+    boolean isLeaderless = isOpen(KindNames.NO_LEADER) || isReportedByElections();
     return new ClusterReading(
         mesh,
         Vitals.Type.RAFT,
         List.copyOf(members.keySet()),
-        new QuorumFigures(nodes, recent).read(isLeaderless));
+        new QuorumFigures(nodes, recent, this::votersIn).read(isLeaderless));
   }
 
   /** Whether a server was missing, or the group had no leader, since a time. */
@@ -115,32 +169,67 @@ final class Quorum {
         || members.keySet().stream().anyMatch(node -> node.missingAt() > time);
   }
 
-  /** Returns false once no server is left. */
-  boolean evaluate(long now) {
-    members.keySet().removeIf(Node::isRetired);
+  /** Removes the servers that have left, and returns false once none remains. */
+  boolean retainMembers(Predicate<ReceivedSpan> hasLeft) {
+    members.values().removeIf(it -> it.status.node().isRetired() || hasLeft.test(it.status));
+    return !members.isEmpty();
+  }
+
+  /**
+   * Reports the group's faults.
+   *
+   * @param withoutLeader the nodes that lack a leader in any group
+   * @param reported the nodes whose lost leader another group has reported in this round
+   */
+  void evaluate(Set<Node> withoutLeader, Set<Node> reported, long now) {
+    hasFinding = hasFinding && isOpen(KindNames.NO_LEADER, KindNames.STALLED_LOG);
+    if (!hasFinding) {
+      subjects = reporter.topology().raftGroups().subjectsOf(mesh, id);
+    }
     List<Member> current =
         members.values().stream().filter(each -> each.status.isCurrent(now)).toList();
+    releaseReplaced(current, now);
     boolean isForming =
         now - firstSeenAt < FORMING
             && members.values().stream().allMatch(each -> each.hadLeaderAt == NEVER);
-    boolean isLeaderless = !isForming && findNoLeader(current, now);
+    boolean isReported = isReportedByElections();
+    leaderlessAt = isReported ? now : leaderlessAt;
+    boolean isLeaderless = isReported || (!isForming && findNoLeader(current, now));
     for (Member member : members.values()) {
       Node node = member.status.node();
-      if (member.firstWithoutLeader == null) {
+      if (!withoutLeader.contains(node)) {
         reporter.end(node.findingKey(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
       } else if (!node.isUp()) {
         reporter.expire(node.findingKey(KindNames.LOST_LEADER));
-      } else if (!isLeaderless && !isForming && current.contains(member)) {
-        findLostLeader(member, now);
+      } else if (member.firstWithoutLeader != null
+          && !isLeaderless
+          && !isForming
+          && current.contains(member)
+          && hasLostLeader(member)
+          && reported.add(node)) {
+        reportLostLeader(member, current, now);
       }
     }
     findStall(current, now);
-    return !members.isEmpty();
+    hasFinding = isOpen(KindNames.NO_LEADER, KindNames.STALLED_LOG);
+  }
+
+  /** A server without a stable node name comes back as another node, under its ID in the group. */
+  private void releaseReplaced(List<Member> current, long now) {
+    for (Member old : members.values()) {
+      String memberId = old.status.fields().text(MESH_MEMBER_ID);
+      if (old.status.node().state().isMissing()
+          && !memberId.isEmpty()
+          && current.stream()
+              .anyMatch(it -> it.status.fields().text(MESH_MEMBER_ID).equals(memberId))) {
+        nodes.onLeft(old.status.node(), now);
+      }
+    }
   }
 
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
   private boolean findNoLeader(List<Member> current, long now) {
-    FindingKey findingKey = FindingKey.of(mesh, KindNames.NO_LEADER, Subject.Whole.MESH);
+    FindingKey findingKey = findingKey(KindNames.NO_LEADER);
     Optional<Member> led =
         current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
     if (led.isPresent() || current.isEmpty()) {
@@ -149,10 +238,10 @@ final class Quorum {
     }
     Member last =
         Collections.max(current, Comparator.comparingLong(each -> each.firstWithoutLeader.at()));
-    List<String> voters = last.status.names(RAFT_VOTERS);
+    List<String> voters = votersIn(last.status);
     List<Node> gone =
         voters.stream()
-            .flatMap(id -> nodes.find(last.status.node(), id).stream())
+            .flatMap(voter -> nodes.find(last.status.node(), voter).stream())
             .filter(node -> !node.isUp())
             .toList();
     List<Node> searching =
@@ -176,7 +265,7 @@ final class Quorum {
                 Confidence.VERY_LIKELY,
                 since,
                 since + nanos,
-                Sentence.NO_LEADER_FOUND.with(name, current.size()),
+                Sentence.NO_LEADER_FOUND.with(name(), current.size()),
                 evidence),
             now);
       }
@@ -194,8 +283,8 @@ final class Quorum {
                 since,
                 since + nanos,
                 lacksMajority
-                    ? Sentence.NO_MAJORITY.with(name, gone.size(), voters.size(), gone)
-                    : Sentence.NO_LEADER_AMONG.with(name, length, searching),
+                    ? Sentence.NO_MAJORITY.with(name(), gone.size(), voters.size(), gone)
+                    : Sentence.NO_LEADER_AMONG.with(name(), length, searching),
                 evidence),
             now);
         wasMajorityLost = lacksMajority;
@@ -217,25 +306,30 @@ final class Quorum {
     return member.status.at() - Math.max(member.firstWithoutLeader.at(), leaderlessAt) >= limit;
   }
 
-  private void findLostLeader(Member member, long now) {
-    if (hasLostLeader(member)) {
-      Node node = member.status.node();
-      long since = member.firstWithoutLeader.span().endEpochNanos();
-      long until = member.status.span().endEpochNanos();
-      reporter.report(
-          new Detection(
-              node.findingKey(KindNames.LOST_LEADER),
-              Confidence.CERTAIN,
-              since,
-              until,
-              Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since)),
-              List.of(member.firstWithoutLeader.ref())),
-          now);
-    }
+  private void reportLostLeader(Member member, List<Member> current, long now) {
+    Node node = member.status.node();
+    long since = member.firstWithoutLeader.end();
+    long until = member.status.end();
+    List<ReceivedSpan> led =
+        current.stream().filter(it -> it.firstWithoutLeader == null).map(it -> it.status).toList();
+    Statement lost = Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since));
+    List<Node> others = led.stream().map(ReceivedSpan::node).toList();
+    reporter.report(
+        new Detection(
+            node.findingKey(KindNames.LOST_LEADER),
+            Confidence.CERTAIN,
+            since,
+            until,
+            new QuorumFigures(nodes, led, this::votersIn)
+                .leader()
+                .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
+                .orElse(lost),
+            List.of(member.firstWithoutLeader.ref())),
+        now);
   }
 
   private void findStall(List<Member> current, long now) {
-    FindingKey findingKey = FindingKey.of(mesh, KindNames.STALLED_LOG, Subject.Whole.MESH);
+    FindingKey findingKey = findingKey(KindNames.STALLED_LOG);
     Optional<ReceivedSpan> stalled =
         current.stream()
             .map(each -> each.status)

@@ -2,20 +2,23 @@ package io.meshspan.diagnosis.detect.replication;
 
 import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_TERM;
-import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
+import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Figure;
 import io.meshspan.diagnosis.vitals.Figure.Level;
 import io.meshspan.diagnosis.vitals.Figure.Name;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The voters and the leader of a consensus group, from the recent statuses of its servers. */
-record QuorumFigures(Nodes nodes, List<ReceivedSpan> statuses) {
+record QuorumFigures(
+    Nodes nodes, List<ReceivedSpan> statuses, Function<ReceivedSpan, List<String>> votersIn) {
   private static final Comparator<ReceivedSpan> LATEST =
       Comparator.comparingLong((ReceivedSpan each) -> each.count(RAFT_TERM))
           .thenComparingLong(ReceivedSpan::at);
@@ -30,17 +33,49 @@ record QuorumFigures(Nodes nodes, List<ReceivedSpan> statuses) {
       return List.of(Figure.unknown(Name.VOTERS_UP), Figure.unknown(Name.LEADER));
     }
     Figure leader =
-        statuses.stream()
-            .filter(each -> !isLeaderless && !Brokers.nameIn(each.span(), RAFT_LEADER_ID).isEmpty())
-            .max(LATEST)
-            .map(each -> Figure.leader(Brokers.nameIn(each.span(), RAFT_LEADER_ID)))
+        leader()
+            .filter(any -> !isLeaderless)
+            .map(Figure::leader)
             .orElseGet(() -> Figure.noLeader(isLeaderless ? Level.OUTAGE : Level.ABNORMAL));
     return List.of(voters(Collections.max(statuses, LATEST)), leader);
   }
 
+  /** Joins the readings of groups that share servers, so that no healthy one hides another. */
+  static ClusterReading ofGroups(List<ClusterReading> all) {
+    List<ClusterReading> groups =
+        all.stream().filter(each -> each.figures().get(0).value().isPresent()).toList();
+    if (groups.size() < 2) {
+      return (groups.isEmpty() ? all : groups).get(0);
+    }
+    Figure voters =
+        groups.stream()
+            .map(each -> each.figures().get(0))
+            .max(Comparator.comparing(Figure::level).thenComparing(Figure::text))
+            .orElseThrow();
+    List<Level> leaders = groups.stream().map(each -> each.figures().get(1).level()).toList();
+    int led = Collections.frequency(leaders, Level.NORMAL);
+    return new ClusterReading(
+        groups.get(0).mesh(),
+        groups.get(0).type(),
+        all.stream().flatMap(each -> each.nodes().stream()).distinct().toList(),
+        List.of(voters, Figure.groupsWithLeader(led, groups.size(), Collections.max(leaders))));
+  }
+
+  /** The name of the leader of the latest term that has one. */
+  Optional<String> leader() {
+    return statuses.stream()
+        .filter(each -> !Brokers.nameIn(each.span(), RAFT_LEADER_ID).isEmpty())
+        .max(LATEST)
+        .map(
+            each -> {
+              String id = Brokers.nameIn(each.span(), RAFT_LEADER_ID);
+              return nodes.find(each.node(), id).map(Node::name).orElse(id);
+            });
+  }
+
   /** A voter that sends no spans is neither up nor down. */
   private Figure voters(ReceivedSpan status) {
-    List<String> names = status.names(RAFT_VOTERS);
+    List<String> names = votersIn.apply(status);
     List<Node> known =
         names.stream().flatMap(id -> nodes.find(status.node(), id).stream()).toList();
     long up = known.stream().filter(node -> node.isUp() && node.process() != null).count();

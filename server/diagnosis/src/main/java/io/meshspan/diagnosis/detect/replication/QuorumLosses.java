@@ -8,13 +8,10 @@ import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
 import static io.meshspan.model.names.AttributeNames.RAFT_TERM;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.FindingKey;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.topology.RaftStatuses;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
@@ -33,11 +30,13 @@ final class QuorumLosses {
   private static final long CONFIRMED_AFTER = 10 * SECOND;
 
   private final Reporter reporter;
+  private final Quorum group;
   private ReceivedSpan furthest; // null before the first leader's status
   private ReceivedSpan behind; // the first status of a leader that is behind it, or null
   private boolean hasWitness;
 
-  QuorumLosses(Reporter reporter) {
+  QuorumLosses(Reporter reporter, Quorum group) {
+    this.group = group;
     this.reporter = reporter;
   }
 
@@ -83,13 +82,10 @@ final class QuorumLosses {
         (hasWitness ? Sentence.LOST_LOG : Sentence.LOST_OR_NEW_LOG)
             .with(
                 Sentence.LOG_WENT_BACK.with(
-                    Sentence.NAMED_GROUP.with(RaftStatuses.protocolOf(status.span()).group()),
-                    positionOf(furthest),
-                    positionOf(behind),
-                    status.node()));
+                    group.name(), positionOf(furthest), positionOf(behind), status.node()));
     reporter.report(
         new Detection(
-            FindingKey.of(status.node().mesh(), KindNames.LOST_WRITES, Subject.Whole.MESH),
+            group.findingKey(KindNames.LOST_WRITES),
             hasWitness ? Confidence.CERTAIN : Confidence.POSSIBLE,
             behind.end(),
             status.end(),

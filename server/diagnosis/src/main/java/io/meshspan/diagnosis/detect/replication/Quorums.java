@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.detect.replication;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
 
@@ -10,6 +11,8 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.RaftStatuses;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
@@ -20,7 +23,7 @@ import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,15 +39,20 @@ public final class Quorums {
   /** Sessions that expire for the same reason do so within one session timeout. */
   private static final long BURST_WINDOW = 30 * SECOND;
 
+  /** A server that reports other groups, but not this one for so long, has left it. */
+  private static final long LEFT_AFTER = MINUTE;
+
   private final Nodes nodes;
   private final Reporter reporter;
-  private final Map<Key, Quorum> groups = new LinkedHashMap<>();
+  private final BoundedMap<Key, Quorum> groups;
   private final Map<Key, Burst> bursts = new HashMap<>();
 
-  /** A mesh has one group for each protocol. Unknown protocols share one, which bounds the map. */
-  private record Key(MeshId mesh, Consensus protocol) {
+  /** When each node's latest status arrived, of whichever group. */
+  private final Map<Node, Long> lastStatusAt = new HashMap<>();
+
+  private record Key(MeshId mesh, Consensus protocol, String id) {
     static Key of(Span span, Node node) {
-      return new Key(node.mesh(), RaftStatuses.protocolOf(span));
+      return new Key(node.mesh(), RaftStatuses.protocolOf(span), RaftStatuses.groupOf(span));
     }
   }
 
@@ -53,22 +61,19 @@ public final class Quorums {
   public Quorums(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
+    this.groups =
+        new BoundedMap<Key, Quorum>(RaftGroups.MAX_GROUPS, it -> it.usedAt, reporter::countDropped)
+            .sparing(Quorum::hasFinding);
   }
 
   public void onStatus(Span span, Node node, long now) {
-    if (RaftStatuses.reportsStatus(span)) {
-      groups
-          .computeIfAbsent(
-              Key.of(span, node),
-              key ->
-                  new Quorum(
-                      nodes,
-                      reporter,
-                      key.mesh(),
-                      Sentence.NAMED_GROUP.with(key.protocol().group()),
-                      now))
-          .onStatus(span, node, now);
-    }
+    lastStatusAt.put(node, now);
+    groups
+        .getOrAdd(
+            Key.of(span, node),
+            key -> new Quorum(nodes, reporter, key.mesh(), key.id(), key.protocol(), now),
+            now)
+        .onStatus(span, node, now);
   }
 
   public void onSessionExpiry(Span span, Node node, long now) {
@@ -78,11 +83,11 @@ public final class Quorums {
         FindingKey.of(node.mesh(), KindNames.EXPIRED_SESSIONS, Subject.Whole.MESH);
     Burst burst =
         bursts.merge(
-            key,
+            new Key(key.mesh(), key.protocol(), ""),
             new Burst(expiry, expiry.count(RAFT_SESSIONS_COUNT)),
             (old, one) -> new Burst(old.first(), old.sessions() + one.sessions()));
     boolean followsFault =
-        groups.containsKey(key) && groups.get(key).hadFaultSince(now - BURST_WINDOW);
+        groups.get(key) != null && groups.get(key).hadFaultSince(now - BURST_WINDOW);
     if (reporter.limits(findingKey).isReachedBy(burst.sessions()) || followsFault) {
       Statement statement =
           (burst.sessions() == 1 ? Sentence.EXPIRED_SESSION : Sentence.EXPIRED_SESSIONS)
@@ -105,11 +110,25 @@ public final class Quorums {
   }
 
   public void evaluate(long now) {
-    groups.values().removeIf(group -> !group.evaluate(now));
+    lastStatusAt.keySet().removeIf(Node::isRetired);
+    groups
+        .values()
+        .removeIf(
+            group ->
+                !group.retainMembers(it -> lastStatusAt.get(it.node()) - it.at() > LEFT_AFTER));
+    Set<Node> withoutLeader = nodesWithoutLeader();
+    Set<Node> reported = new HashSet<>();
+    groups.values().forEach(group -> group.evaluate(withoutLeader, reported, now));
     bursts.values().removeIf(burst -> now - burst.first().at() > BURST_WINDOW);
   }
 
+  /** One reading for the groups of each service. */
   Stream<ClusterReading> readings(long now) {
-    return groups.values().stream().map(each -> each.read(now));
+    return groups.values().stream()
+        .map(each -> each.read(now))
+        .collect(Collectors.groupingBy(each -> each.nodes().get(0).service()))
+        .values()
+        .stream()
+        .map(QuorumFigures::ofGroups);
   }
 }

@@ -12,6 +12,7 @@ import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.topology.Takeover;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.HashMap;
@@ -32,14 +33,6 @@ public final class Takeovers implements Rule, ElectionTracker.Listener {
   private final Supplier<FindingKinds> kinds;
   private final Map<Node, Takeover> byDeposed = new HashMap<>();
 
-  /**
-   * A won election.
-   *
-   * @param end by the winner's clock
-   * @param arrivedAt by the backend's
-   */
-  private record Takeover(GroupElections group, Node leader, long end, long arrivedAt) {}
-
   public Takeovers(ElectionTracker groups, FindingLog log, Supplier<FindingKinds> kinds) {
     this.groups = groups;
     this.log = log;
@@ -50,8 +43,13 @@ public final class Takeovers implements Rule, ElectionTracker.Listener {
   @Override
   public void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {
     if (!deposed.equals(leader)) {
-      byDeposed.put(deposed, new Takeover(group, leader, span.endEpochNanos(), now));
+      String sentence = Sentence.TAKEOVER.with(groups.nameOf(group), deposed, leader).text();
+      add(new Takeover(deposed, leader, sentence, span.endEpochNanos(), now));
     }
+  }
+
+  public void add(Takeover takeover) {
+    byDeposed.put(takeover.deposed(), takeover);
   }
 
   @Override
@@ -63,7 +61,7 @@ public final class Takeovers implements Rule, ElectionTracker.Listener {
                 .map(Finding::report)
                 .filter(open -> isLossOf(deposed, open))
                 .filter(open -> open.since() < takeover.end())
-                .forEach(open -> annotate(open, deposed, takeover)));
+                .forEach(open -> annotate(open, takeover)));
   }
 
   private boolean isLossOf(Node node, FindingReport finding) {
@@ -72,17 +70,15 @@ public final class Takeovers implements Rule, ElectionTracker.Listener {
         && (finding.findingKey().isAbsence() || effects.equals(Set.of(Effect.ISOLATION)));
   }
 
-  private void annotate(FindingReport open, Node deposed, Takeover takeover) {
+  private void annotate(FindingReport open, Takeover takeover) {
     if (open.notes().stream().anyMatch(Note::isEvent)) {
       return;
     }
     Note note =
         new Note(
             Note.Type.IMPACT,
-            Sentence.TAKEOVER
-                .with(groups.nameOf(takeover.group()), deposed, takeover.leader())
-                .text(),
-            Optional.of(new Note.Source(takeover.leader().name(), takeover.end())));
+            takeover.sentence(),
+            Optional.of(new Note.Source(takeover.successor().name(), takeover.end())));
     log.replaceNotes(
         open.findingKey(),
         Note.Type.IMPACT::equals,

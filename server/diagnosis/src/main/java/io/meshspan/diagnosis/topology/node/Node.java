@@ -60,6 +60,7 @@ public final class Node {
   private long dueAt = NEVER;
   private Span lastSpan; // null before the first
   private ProcessIdentity lastProcess;
+  private ProcessRun lastRun;
 
   Node(
       int number,
@@ -174,6 +175,15 @@ public final class Node {
   /** The process that sent its latest span; null for a member that only others have named. */
   public ProcessIdentity process() {
     return lastProcess;
+  }
+
+  /** The run that sent its latest span of any kind; null unless the node itself sends spans. */
+  public ProcessRun run() {
+    return lastRun;
+  }
+
+  void onSpanOf(ProcessRun run) {
+    lastRun = run;
   }
 
   void sentBy(ProcessIdentity process) {

@@ -29,6 +29,7 @@ public final class NodeActivity {
   private long resumedAt = NEVER;
   private long samplingReducedAt = NEVER;
   private boolean sendsHeartbeats;
+  private boolean sendsStatuses;
   private boolean hasPeriod;
   private int gaps;
   private long longestInWindow;
@@ -75,6 +76,12 @@ public final class NodeActivity {
   /** Records a span that the node sends at a fixed rate, whatever its load. */
   void onHeartbeat() {
     sendsHeartbeats = true;
+    sendsStatuses = true;
+  }
+
+  /** Whether its heartbeats are the statuses of a protocol. */
+  boolean sendsStatuses() {
+    return sendsStatuses;
   }
 
   /** Records a heartbeat that states its period, so that the gaps need not be learnt first. */

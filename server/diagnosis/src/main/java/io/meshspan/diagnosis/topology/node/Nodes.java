@@ -65,7 +65,10 @@ public final class Nodes {
   private static final String STOP = SpanNames.MESH_NODE_STOP;
   private static final Set<String> HEARTBEATS =
       Set.of(
-          SpanNames.RAFT_STATUS, SpanNames.REPLICATION_STATUS, SpanNames.REPLICATION_RING_STATUS);
+          SpanNames.MESH_VIEW,
+          SpanNames.RAFT_STATUS,
+          SpanNames.REPLICATION_STATUS,
+          SpanNames.REPLICATION_RING_STATUS);
 
   private final BlindSpots blindSpots;
   private final NodeIndex directory;
@@ -142,6 +145,7 @@ public final class Nodes {
       }
     }
     Node node = run.node;
+    node.onSpanOf(run);
     if (isTyped && RUNTIME_SPANS.contains(span.name())) {
       onRuntime(span, run, now);
       return node;

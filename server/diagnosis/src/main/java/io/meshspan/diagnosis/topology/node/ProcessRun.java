@@ -9,11 +9,18 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 
 /** The lifetime of one process as one node. */
-final class ProcessRun {
+public final class ProcessRun {
+  /** Processes that start together send their first spans about this far apart. */
+  private static final long START_SPREAD = 2 * SECOND;
+
+  /** Their exporters add up to two batches to that. */
+  private static final long ARRIVAL_SPREAD = 10 * SECOND;
+
   final ProcessIdentity process;
   final Node node;
   final long firstEnd;
   final SpanRef firstSpan;
+  private final long firstSeenAt;
   long lastEnd;
   long lastSeenAt;
 
@@ -39,6 +46,7 @@ final class ProcessRun {
     this.node = node;
     this.firstEnd = first.endEpochNanos();
     this.firstSpan = SpanRef.of(first, node.name());
+    this.firstSeenAt = now;
     this.lastEnd = firstEnd;
     this.lastSeenAt = now;
   }
@@ -50,8 +58,52 @@ final class ProcessRun {
     hasServed |= span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER;
   }
 
+  public Node node() {
+    return node;
+  }
+
+  public String service() {
+    return process.service();
+  }
+
+  /** Whether it has neither ended nor been replaced, as far as is known. */
+  public boolean isRunning() {
+    return node.isUp()
+        && !hasStopped
+        && (node.runs().overlapsAny(this) || !node.runs().hasSuccessor(this));
+  }
+
+  /** Whether its node has a configured ID, and has had no other process. */
+  public boolean isOnlyRunOfNamedNode() {
+    return node.isNamed()
+        && node.runs().size() == 1
+        && !hasRestartedSince(firstEnd + Lifecycle.STARTUP);
+  }
+
+  public boolean hasBegunBefore(ProcessRun other) {
+    return firstEnd < other.firstEnd || firstSeenAt < other.firstSeenAt;
+  }
+
+  /** Whether a new process with an identical resource has announced its start after this time. */
+  public boolean hasRestartedSince(long end) {
+    return announcedEnd > end && !process.showsRestarts();
+  }
+
+  /** Whether its spans' times cover this interval. */
+  public boolean hasRunBetween(long from, long until) {
+    return firstEnd - START_SPREAD <= from
+        && lastEnd >= until
+        && !hasRestartedSince(from + START_SPREAD);
+  }
+
+  /** Whether its spans' arrivals cover the interval between these times. */
+  public boolean hasSentBetween(long one, long other) {
+    return firstSeenAt - ARRIVAL_SPREAD <= Math.min(one, other)
+        && lastSeenAt >= Math.max(one, other);
+  }
+
   /** Returns true if both ran at the same time, allowing for small clock differences. */
-  boolean overlaps(ProcessRun other) {
+  public boolean overlaps(ProcessRun other) {
     return Math.min(lastEnd, other.lastEnd) - Math.max(firstEnd, other.firstEnd) > SECOND
         || (firstEnd < other.firstEnd && lastEnd - other.firstEnd > 2 * SECOND);
   }

@@ -38,6 +38,10 @@ final class ProcessRuns {
         .filter(each -> !each.equals(run) && each.process.service().equals(run.process.service()));
   }
 
+  int size() {
+    return runs.size();
+  }
+
   void remove(ProcessRun run) {
     runs.remove(run);
   }

@@ -111,13 +111,14 @@ final class SendingProcesses {
 
   /**
    * Finds a member without an id that is the only node of its service. A new process of that
-   * service counts as its restart, unless the two overlap.
+   * service counts as its restart, unless the two overlap, or the member still sends its status.
    */
   private Optional<Node> memberWithoutId(NodeKey key) {
     return directory
         .named(key.mesh(), key.service())
         .filter(node -> !key.isNamed() && !node.isNamed() && node.hasTypedSpans())
-        .filter(node -> !node.isPod() && !node.service().hasReplicas());
+        .filter(node -> !node.isPod() && !node.service().hasReplicas())
+        .filter(node -> !(node.isUp() && node.activity().sendsStatuses()));
   }
 
   private void onOverlap(ProcessRun run) {

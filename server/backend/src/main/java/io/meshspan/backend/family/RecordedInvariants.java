@@ -1,0 +1,74 @@
+package io.meshspan.backend.family;
+
+import io.meshspan.conventions.rule.Wildcards;
+import io.meshspan.diagnosis.Replay;
+import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.Evidence;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.store.model.Span;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks the families' invariants in recorded spans, with the backend's own rules. */
+final class RecordedInvariants {
+  private static final String TYPE = "invariant";
+
+  private final Families families;
+  private final List<String> spanNames;
+  private final Replay replay;
+
+  RecordedInvariants(Families families) {
+    this.families = families;
+    this.spanNames =
+        Stream.concat(
+                Stream.of(SpanNames.MESH_NODE_START, SpanNames.MESH_NODE_STOP),
+                families.kinds().byName().values().stream()
+                    .flatMap(kind -> kind.evidence().stream())
+                    .filter(each -> each.invariant().isPresent())
+                    .map(Evidence::span))
+            .distinct()
+            .toList();
+    this.replay = new Replay(DiagnosisSettings.defaultsFor(families.kinds()));
+  }
+
+  void add(Span span) {
+    if (spanNames.stream().anyMatch(each -> Wildcards.matches(each, span.name()))) {
+      replay.add(families.withOutcomeStatus(span));
+    }
+  }
+
+  /** The violations, and the invariants that could not be checked. Call it once. */
+  Stream<LintReport.Problem> problems(long now) {
+    List<FindingReport> violations =
+        replay.run().stream()
+            .map(Finding::report)
+            .filter(it -> !it.isHint() && !families.kinds().get(it.kind()).invariants().isEmpty())
+            .toList();
+    return Stream.concat(
+        violations.stream().map(each -> problemOf(each, now)),
+        replay.coverage().blindSpots().stream()
+            .filter(each -> each.reason() == BlindSpot.Reason.INCOMPARABLE_HASHES)
+            .map(
+                it ->
+                    new LintReport.Problem(
+                        "Invariants", "", "", TYPE, it.sentence(), 0, "", "", now)));
+  }
+
+  private static LintReport.Problem problemOf(FindingReport report, long now) {
+    SpanRef last = report.evidence().get(report.evidence().size() - 1);
+    return new LintReport.Problem(
+        report.mesh().qualify("Invariants"),
+        "",
+        report.kind(),
+        TYPE,
+        report.sentence(),
+        report.evidence().size(),
+        last.trace().toString(),
+        last.spanId().map(Object::toString).orElse(""),
+        now);
+  }
+}

@@ -1,0 +1,125 @@
+package io.meshspan.diagnosis.detect.declared;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
+
+import io.meshspan.diagnosis.finding.Limit;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.support.BoundedMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Checks {@code unique}: all spans with one key have the same value. */
+final class UniqueValues implements Comparison {
+  /** Late spans may confirm a conflict for this long. Then only the newest value is remembered. */
+  private static final long CONFIRMATION = MINUTE;
+
+  // A sentence has no room for more.
+  private static final int MAX_SIDES = 4;
+  private static final int MAX_SENDERS = 8;
+
+  private final Reporter reporter;
+  private final BoundedMap<Key, List<Side>> byKey;
+  private final Map<Key, Conflict> conflicts = new LinkedHashMap<>();
+
+  /** One value, with the latest span of each process that has reported it. */
+  private static final class Side {
+    final List<ReportedValue> values = new ArrayList<>(1);
+    long lastAt = NEVER;
+    int spans;
+
+    void add(ReportedValue value) {
+      boolean isKnown =
+          values.stream()
+              .anyMatch(each -> each.sender().equals(value.sender()) && each.end() >= value.end());
+      if (!isKnown) {
+        values.removeIf(each -> each.sender().equals(value.sender()));
+        if (values.size() == MAX_SENDERS) {
+          values.remove(0);
+        }
+        values.add(value);
+        spans++;
+        lastAt = value.at();
+      }
+    }
+  }
+
+  /** The time {@code at} is when the sides last took turns, by the backend's clock. */
+  private record Conflict(List<Side> sides, SpanReport example, long since, long at) {}
+
+  UniqueValues(Reporter reporter, Runnable onDropped) {
+    this.reporter = reporter;
+    this.byKey = new BoundedMap<>(MAX_KEYS, sides -> sides.get(sides.size() - 1).lastAt, onDropped);
+  }
+
+  @Override
+  public void add(Key key, ReportedValue value, SpanReport report) {
+    List<Side> sides = byKey.getOrAdd(key, any -> new ArrayList<>(1), value.at());
+    Side side =
+        sides.stream()
+            .filter(each -> each.values.get(0).value().equals(value.value()))
+            .findFirst()
+            .orElseGet(Side::new);
+    side.values.forEach(each -> key.group().onAgreement(each, value));
+    side.add(value);
+    if (sides.isEmpty() || !sides.get(sides.size() - 1).equals(side)) {
+      sides.remove(side);
+      sides.add(side);
+      if (sides.size() > MAX_SIDES) {
+        sides.remove(1);
+      }
+      if (sides.size() > 1 && reporter.admits(conflicts.size(), MAX_KEYS)) {
+        long since = conflicts.containsKey(key) ? conflicts.get(key).since() : value.end();
+        conflicts.put(key, new Conflict(sides, report, since, value.at()));
+      }
+    }
+  }
+
+  @Override
+  public List<Violation> violations(long now) {
+    conflicts.values().stream()
+        .filter(each -> now - each.at() > CONFIRMATION)
+        .forEach(each -> each.sides().subList(0, each.sides().size() - 1).clear());
+    conflicts.values().removeIf(each -> each.sides().size() == 1);
+    // The oldest conflict of a group stands for all.
+    Map<ComparedGroup, Violation> found = new LinkedHashMap<>();
+    conflicts.forEach(
+        (key, conflict) -> {
+          if (!found.containsKey(key.group()) || !found.get(key.group()).isRepeated()) {
+            violationOf(key.group(), conflict).forEach(each -> found.put(key.group(), each));
+          }
+        });
+    return List.copyOf(found.values());
+  }
+
+  private Stream<Violation> violationOf(ComparedGroup group, Conflict conflict) {
+    List<Side> sides =
+        conflict.sides().stream()
+            .filter(one -> conflict.sides().stream().anyMatch(it -> contradict(group, one, it)))
+            .toList();
+    if (sides.isEmpty()) {
+      return Stream.empty();
+    }
+    double needed = reporter.limits(group.findingKey).value(Limit.REPORTS);
+    return Stream.of(
+        new Violation(
+            group.findingKey,
+            group,
+            sides.stream().flatMap(each -> each.values.stream()).toList(),
+            conflict.example(),
+            conflict.since(),
+            Math.max(conflict.since(), conflict.example().span().endEpochNanos()),
+            sides.stream().filter(each -> each.spans >= needed).count() > 1));
+  }
+
+  private static boolean contradict(ComparedGroup group, Side one, Side other) {
+    return one.values.stream()
+        .anyMatch(
+            first ->
+                other.values.stream()
+                    .anyMatch(it -> group.differ(first, it) && group.isContinuous(first, it)));
+  }
+}

@@ -1,0 +1,165 @@
+package io.meshspan.diagnosis.detect.nodes;
+
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.model.names.AttributeNames.MESH_COORDINATOR_ID;
+import static io.meshspan.model.names.AttributeNames.MESH_GROUP_ID;
+import static io.meshspan.model.names.AttributeNames.MESH_MEMBERS;
+
+import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.support.BoundedMap;
+import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.topology.Takeover;
+import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.NodeState;
+import io.meshspan.diagnosis.topology.node.Nodes;
+import io.meshspan.diagnosis.topology.node.ReceivedSpan;
+import io.meshspan.diagnosis.vitals.ClusterReading;
+import io.meshspan.diagnosis.vitals.Figure;
+import io.meshspan.diagnosis.vitals.Figure.Name;
+import io.meshspan.diagnosis.vitals.Vitals;
+import io.meshspan.model.names.SpanNames;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.node.MeshId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The latest {@code mesh.view} of each member, for the figures and takeovers of its group. */
+public final class GroupViews implements Rule {
+  /** A running node that has sent no view for this long has left the group. */
+  private static final long LEFT_AFTER = 5 * MINUTE;
+
+  private static final int MAX_NAME = 200;
+
+  private final Nodes nodes;
+  private final Consumer<Takeover> onTakeover;
+  private final BoundedMap<Key, ReceivedSpan> views;
+
+  private record Key(Node node, String group) {}
+
+  private record Service(MeshId mesh, String name) {}
+
+  public GroupViews(Nodes nodes, Consumer<Takeover> onTakeover, Runnable onDropped) {
+    this.nodes = nodes;
+    this.onTakeover = onTakeover;
+    this.views = new BoundedMap<>(Nodes.MAX_NODES, ReceivedSpan::at, onDropped);
+  }
+
+  @Override
+  public void subscribe(Subscriptions spans) {
+    spans.add(SpanNames.MESH_VIEW, this::onView);
+  }
+
+  private void onView(Span span, Node node, long now) {
+    ReceivedSpan view = new ReceivedSpan(node, span, now);
+    Key key = new Key(node, groupOf(view));
+    ReceivedSpan previous = views.get(key);
+    if (previous != null && previous.isNewerThan(span, now)) {
+      return;
+    }
+    views.put(key, view, now);
+    if (previous != null && coordinatorOf(view).equals(Optional.of(node))) {
+      coordinatorOf(previous)
+          .filter(deposed -> !deposed.equals(node))
+          .map(
+              deposed ->
+                  new Takeover(
+                      deposed,
+                      node,
+                      Sentence.NEW_COORDINATOR.with(deposed, node).text(),
+                      view.end(),
+                      now))
+          .ifPresent(onTakeover);
+    }
+  }
+
+  private static String groupOf(ReceivedSpan view) {
+    return Texts.shortened(Attributes.text(view.span(), MESH_GROUP_ID), MAX_NAME);
+  }
+
+  private Optional<Node> coordinatorOf(ReceivedSpan view) {
+    return nodes.find(view.node(), Attributes.text(view.span(), MESH_COORDINATOR_ID));
+  }
+
+  /** A lost member is no longer awaited once newer nodes have restored the size of its group. */
+  @Override
+  public void evaluate(long now) {
+    views
+        .values()
+        .removeIf(it -> it.node().isRetired() || (it.node().isUp() && now - it.at() > LEFT_AFTER));
+    views.values().stream()
+        .filter(lost -> lost.node().state().isMissing() && !lost.node().key().isNamed())
+        .filter(lost -> views.values().stream().anyMatch(each -> replaces(each, lost, now)))
+        .forEach(lost -> nodes.onLeft(lost.node(), now));
+  }
+
+  private static boolean replaces(ReceivedSpan view, ReceivedSpan lost, long now) {
+    return view.node().service().equals(lost.node().service())
+        && view.isRecent(now)
+        && view.node().number() > lost.node().number()
+        && view.node().startedAt() > lost.at()
+        && groupOf(view).equals(groupOf(lost))
+        && view.names(MESH_MEMBERS).size() >= lost.names(MESH_MEMBERS).size();
+  }
+
+  /** One reading for each service: that of its group with the most coordinators or members. */
+  public Stream<ClusterReading> readings(long now) {
+    return views.values().stream()
+        .sorted(Comparator.comparingInt(each -> each.node().number()))
+        .collect(
+            Collectors.groupingBy(it -> new Service(it.node().mesh(), it.node().service().name())))
+        .values()
+        .stream()
+        .map(
+            ofService ->
+                Collections.max(
+                    ofService.stream().collect(Collectors.groupingBy(GroupViews::groupOf)).values(),
+                    Comparator.<List<ReceivedSpan>>comparingInt(it -> sidesOf(it, now).size())
+                        .thenComparingInt(List::size)))
+        .map(group -> read(group, now));
+  }
+
+  /** The number of recent views with each coordinator. */
+  private Map<String, Long> sidesOf(List<ReceivedSpan> group, long now) {
+    return group.stream()
+        .filter(each -> each.isRecent(now))
+        .map(
+            each ->
+                coordinatorOf(each)
+                    .map(Node::name)
+                    .orElse(Texts.shortened(each.fields().text(MESH_COORDINATOR_ID), MAX_NAME)))
+        .filter(each -> !each.isEmpty())
+        .collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));
+  }
+
+  private ClusterReading read(List<ReceivedSpan> group, long now) {
+    List<Node> members = group.stream().map(ReceivedSpan::node).toList();
+    List<ReceivedSpan> recent = group.stream().filter(each -> each.isRecent(now)).toList();
+    long lost = members.stream().filter(each -> each.state().isMissing()).count();
+    long known = members.stream().filter(each -> each.state() != NodeState.LEFT).count();
+    long listed = recent.stream().mapToLong(it -> it.names(MESH_MEMBERS).size()).max().orElse(0);
+    Map<String, Long> sides = sidesOf(group, now);
+    String note =
+        sides.size() > 1
+            ? sides.values().stream().map(Object::toString).collect(Collectors.joining(" + "))
+            : listed > known ? (listed - known) + " unknown" : "";
+    Figure up = Figure.members(Name.NODES_UP, recent.size(), lost, Math.max(known, listed), "node");
+    return new ClusterReading(
+        members.get(0).mesh(),
+        Vitals.Type.NODES,
+        members,
+        List.of(
+            recent.isEmpty() ? Figure.unknown(Name.NODES_UP) : up.withNote(note),
+            sides.isEmpty()
+                ? Figure.unknown(Name.LEADER)
+                : Figure.leader(Texts.listed(sides.keySet()))));
+  }
+}
