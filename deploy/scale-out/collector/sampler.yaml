@@ -54,6 +54,7 @@ processors:
             - span.name == "replication.peer_status"
             - span.name == "replication.table_status"
             - span.name == "mesh.node_discovery"
+            - span.name == "mesh.view"
             - span.name == "consumer_group.status"
             - span.name == "consumer_group.log_status"
             - span.name == "consumer_group.member_change"

@@ -101,6 +101,35 @@ final class FamilyCommandsTest {
     assertThat(output.exitCode()).isEqualTo(exitCode);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1, 0, No problems in 6 spans",
+    "2, 1, 'two-leaders: Term 7 has more than one leader: node-1 reports node-1; node-2 reports node-2.'"
+  })
+  void lintChecksInvariants(int leaderOfSecondNode, int exitCode, String text) throws IOException {
+    String status =
+        """
+        {"traceId": "%032x", "id": "00000000000000a1", "name": "raft.status", "timestamp": %s000000,
+         "duration": 1, "localEndpoint": {"serviceName": "db"}, "tags": {"mesh.node.id": "node-%s",
+         "raft.term": "7", "raft.role": "%s", "raft.leader.id": "node-%s"}}
+        """;
+    String spans =
+        IntStream.range(0, 6)
+            .mapToObj(
+                i -> {
+                  int node = 1 + i % 2;
+                  int leader = node == 1 ? 1 : leaderOfSecondNode;
+                  String role = node == leader ? "leader" : "follower";
+                  return status.formatted(1 + i, 1_700_000_000 + i / 2, node, role, leader);
+                })
+            .collect(Collectors.joining(",", "[", "]"));
+
+    CommandOutput output = CommandOutput.of("lint", file("spans.json", spans));
+
+    assertThat(output.out()).contains(text);
+    assertThat(output.exitCode()).isEqualTo(exitCode);
+  }
+
   @Test
   void lintAcceptsUndeclaredNamesOnlyOnRequest() throws IOException {
     String spans = file("spans.json", lookup(0, 5, "found").replace("dht.result", "dht.extra"));

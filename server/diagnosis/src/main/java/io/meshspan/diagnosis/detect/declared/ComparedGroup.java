@@ -50,6 +50,11 @@ final class ComparedGroup {
     ComparedProcess process = processes.get(run);
     if (process == null) {
       process = new ComparedProcess(run, ++lastNumber);
+      for (ComparedProcess earlier : processes.values()) {
+        if (earlier.run.node().equals(run.node())) {
+          process.clockOffset = Math.min(process.clockOffset, earlier.clockOffset);
+        }
+      }
       processes.put(run, process, now);
       peers.keySet().removeIf(Node::isRetired);
       peers.values().forEach(each -> each.everListed().removeIf(Node::isRetired));

@@ -10,8 +10,8 @@ final class ComparedProcess {
   String memberId = "";
 
   /**
-   * The least time from a span's end to its arrival. It is the offset of the process's clock, if
-   * any span has arrived promptly.
+   * The least time from a span's end to its arrival. It is the offset of its node's clock, if any
+   * of the node's spans has arrived promptly.
    */
   long clockOffset = Long.MAX_VALUE;
 
