@@ -60,6 +60,19 @@ final class RaftStatusesTest {
   }
 
   @Test
+  void serversThatHaveFailedInRunningProcessesAreDown() {
+    group.raft(0, 200, "config", "abc", 4, "b");
+    group.raft(0, 60, "naming", "abc", 1, "a");
+    group.raft(60, 200, "naming", "c", 1, "");
+
+    assertThat(group.only("no-leader").report().sentence())
+        .isEqualTo(
+            "The Raft group naming has lost quorum: 2 of its 3 servers are down (db a and db b).");
+    assertThat(group.incidents()).hasSize(1);
+    assertThat(group.figures()).contains("1/3: No quorum, OUTAGE");
+  }
+
+  @Test
   void aHealthyGroupDoesNotHideAnotherOnTheSameServers() {
     group.raft(0, 120, "config", "abc", 4, "b");
     group.raft(0, 60, "naming", "abc", 1, "a");

@@ -50,6 +50,12 @@ final class Quorum {
   /** An election takes a few seconds, and a server then finds the winner. */
   private static final long MIN_TIME_WITHOUT_LEADER = 10 * SECOND;
 
+  /** A process that starts or wakes reports its groups within this time. */
+  private static final long STARTING = 30 * SECOND;
+
+  /** Three batches of an exporter with OpenTelemetry's defaults. */
+  private static final long MAX_STATUS_DELAY = 15 * SECOND;
+
   private final Nodes nodes;
   private final Reporter reporter;
   private final MeshId mesh;
@@ -73,6 +79,16 @@ final class Quorum {
 
     /** The first status without a leader; null while it has one. */
     ReceivedSpan firstWithoutLeader;
+
+    /** The time before its latest status. A server with many groups reports each less often. */
+    long interval;
+
+    /** Whether its process runs, but reports this group no more, as after a fatal error. */
+    boolean hasStopped(long now) {
+      Node node = status.node();
+      long due = Math.max(status.at() + 2 * interval, node.steadyAt() + STARTING);
+      return node.isSending(now) && !node.isWatched() && now - due > MAX_STATUS_DELAY;
+    }
 
     boolean isVoter() {
       List<String> voters = status.names(RAFT_VOTERS);
@@ -136,6 +152,7 @@ final class Quorum {
       return;
     }
     boolean isContinuous = member.status != null && member.status.at() >= node.steadyAt() - SECOND;
+    member.interval = isContinuous ? Math.min(now - member.status.at(), MINUTE) : 0;
     member.status = new ReceivedSpan(node, span, now);
     losses.onStatus(member.status);
     if (!Attributes.text(span, RAFT_LEADER_ID).isEmpty()) {
@@ -160,7 +177,8 @@ final class Quorum {
         mesh,
         Vitals.Type.RAFT,
         List.copyOf(members.keySet()),
-        new QuorumFigures(nodes, recent, this::votersIn).read(isLeaderless));
+        new QuorumFigures(nodes, recent, this::votersIn)
+            .read(isLeaderless, node -> hasStopped(node, now)));
   }
 
   /** Whether a server was missing, or the group had no leader, since a time. */
@@ -171,7 +189,11 @@ final class Quorum {
 
   /** Removes the servers that have left, and returns false once none remains. */
   boolean retainMembers(Predicate<ReceivedSpan> hasLeft) {
-    members.values().removeIf(it -> it.status.node().isRetired() || hasLeft.test(it.status));
+    members.keySet().removeIf(Node::isRetired);
+    if (members.values().stream().allMatch(each -> hasLeft.test(each.status))) {
+      return false;
+    }
+    members.values().removeIf(each -> hasLeft.test(each.status) && !each.isVoter());
     return !members.isEmpty();
   }
 
@@ -242,7 +264,7 @@ final class Quorum {
     List<Node> gone =
         voters.stream()
             .flatMap(voter -> nodes.find(last.status.node(), voter).stream())
-            .filter(node -> !node.isUp())
+            .filter(node -> !node.isUp() || hasStopped(node, now))
             .toList();
     List<Node> searching =
         current.stream().filter(Member::isVoter).map(each -> each.status.node()).toList();
@@ -293,6 +315,10 @@ final class Quorum {
       }
     }
     return true;
+  }
+
+  private boolean hasStopped(Node node, long now) {
+    return members.containsKey(node) && members.get(node).hasStopped(now);
   }
 
   private boolean hasLostLeader(Member member) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The voters and the leader of a consensus group, from the recent statuses of its servers. */
 record QuorumFigures(
@@ -27,8 +28,9 @@ record QuorumFigures(
    * Returns the figures.
    *
    * @param isLeaderless whether it has had no leader for longer than an election takes
+   * @param hasStopped whether a running node has stopped its server of this group
    */
-  List<Figure> read(boolean isLeaderless) {
+  List<Figure> read(boolean isLeaderless, Predicate<Node> hasStopped) {
     if (statuses.isEmpty()) {
       return List.of(Figure.unknown(Name.VOTERS_UP), Figure.unknown(Name.LEADER));
     }
@@ -37,7 +39,7 @@ record QuorumFigures(
             .filter(any -> !isLeaderless)
             .map(Figure::leader)
             .orElseGet(() -> Figure.noLeader(isLeaderless ? Level.OUTAGE : Level.ABNORMAL));
-    return List.of(voters(Collections.max(statuses, LATEST)), leader);
+    return List.of(voters(Collections.max(statuses, LATEST), hasStopped), leader);
   }
 
   /** Joins the readings of groups that share servers, so that no healthy one hides another. */
@@ -74,13 +76,15 @@ record QuorumFigures(
   }
 
   /** A voter that sends no spans is neither up nor down. */
-  private Figure voters(ReceivedSpan status) {
+  private Figure voters(ReceivedSpan status, Predicate<Node> hasStopped) {
     List<String> names = votersIn.apply(status);
     List<Node> known =
         names.stream().flatMap(id -> nodes.find(status.node(), id).stream()).toList();
-    long up = known.stream().filter(node -> node.isUp() && node.process() != null).count();
-    long lost = known.stream().filter(node -> node.state().isMissing()).count();
-    long away = known.stream().filter(node -> !node.isUp()).count();
+    long stopped = known.stream().filter(hasStopped).count();
+    long up =
+        known.stream().filter(node -> node.isUp() && node.process() != null).count() - stopped;
+    long lost = known.stream().filter(node -> node.state().isMissing()).count() + stopped;
+    long away = known.stream().filter(node -> !node.isUp()).count() + stopped;
     long unknown = names.size() - up - away;
     return Figure.members(Name.VOTERS_UP, up, lost, names.size(), "voter")
         .withNote(unknown > 0 ? unknown + " unknown" : "")
