@@ -672,7 +672,11 @@ groups:
       Check the data directory of {subject}. Restart no other server until it has caught up.
     sentence: "The term of {subject} went back from {peak} to {raft.term} (group {raft.group.id})."
     evidence:
-      - {span: raft.status, never_decreases: raft.term, group: raft.group.id, durable: true}
+      - span: raft.status
+        never_decreases: raft.term
+        group: raft.group.id
+        durable: true
+        unless: {attribute: raft.role, is: observer}
 
   - id: finding.stalled-log
     type: finding

@@ -164,16 +164,46 @@ final class RaftStatusesTest {
   }
 
   @Test
+  void aHealthyGroupDoesNotHideAnotherWithItsName() {
+    group.raft(0, 120, "meta", "def", 1, "d", "def");
+    group.raft(1, 60, "meta", "abc", 1, "a");
+    group.raft(60, 120, "meta", "c", 1, "");
+
+    assertThat(group.only("no-leader").isOpen()).isTrue();
+  }
+
+  @Test
+  void aRemovedServerThatGoesOnRunningIsNoFault() {
+    group.raft(0, 60, "meta", "abcde", 1, "a", "abcde");
+    group.raft(60, 100, "meta", "abc", 1, "a");
+    group.raft(100, 160, "meta", "abc", 2, "b");
+    group.raft(60, 160, "meta", "d", 1, "a");
+    group.raft(60, 160, "meta", "e", 1, "", "abcde");
+
+    assertThat(group.incidents()).isEmpty();
+  }
+
+  @Test
+  void aGroupThatIsDeletedAndCreatedAgainViolatesNothing() {
+    group.raft(0, 260, "config", "abc", 1, "a");
+    group.raft(0, 30, "temporary", "abc", 1, "a");
+    group.raft(30, 60, "temporary", "abc", 5, "a");
+    group.raft(200, 260, "temporary", "abc", 1, "b");
+
+    assertThat(group.incidents()).isEmpty();
+  }
+
+  @Test
   void twoGroupsWithTheSameServerIdsHaveNoTwoLeaders() {
-    for (int second = 0; second < 90; second++) {
-      for (String cluster : new String[] {"blue", "green"}) {
+    for (int second = 0; second < 200; second++) {
+      for (String cluster : second < 90 ? List.of("blue", "green") : List.of("green")) {
         for (String id : new String[] {"n1", "n2", "n3"}) {
           String leader = cluster.equals("blue") ? "n1" : "n2";
           group.scene.describe(cluster + id, "service.name", "db", "mesh.node.id", id);
           group
               .scene
               .span(cluster + id, "raft.status", second + (cluster.equals("blue") ? 0 : 0.5))
-              .with("raft.term", cluster.equals("blue") || second < 40 ? 1 : 5)
+              .with("raft.term", 1)
               .with("raft.role", id.equals(leader) ? "leader" : "follower")
               .with("raft.leader.id", leader)
               .with("raft.voters", List.of("n1", "n2", "n3"))

@@ -137,6 +137,35 @@ final class SplitBrainTest {
   }
 
   @Test
+  void besideASecondClusterAHandoverIsNoSplitAndASplitEnds() {
+    group.view(0, 400, "de");
+    group.view(0, 100, "abc");
+    group.stop("a", 100);
+    group.view(100, 101, "b");
+    group.view(101, 200, "bc");
+    assertThat(group.incidents()).doesNotContain("split-brain (very likely)");
+
+    group.view(200, 260, "b");
+    group.view(200, 260, "c");
+    group.view(260, 400, "bc");
+
+    assertThat(group.scene.findings())
+        .filteredOn(each -> !each.report().isHint())
+        .singleElement()
+        .matches(each -> !each.isOpen());
+  }
+
+  @Test
+  void aReplacedMemberThatReturnsAloneIsASplit() {
+    group.view(0, 60, "abc");
+    group.view(60, 100, "ab");
+    group.view(100, 200, "abd");
+    group.view(150, 200, "c");
+
+    assertThat(group.only("split-brain").report().sentence()).contains("cache c reports cache c");
+  }
+
+  @Test
   void aKilledMemberIsAwaitedUntilAnotherNodeReplacesIt() {
     group.view(0, 60, "abc");
     group.view(60, 120, "ab");

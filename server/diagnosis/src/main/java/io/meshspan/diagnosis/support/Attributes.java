@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Reads attributes of any type. */
 public final class Attributes {
+  public static final int MAX_TEXTS = 100;
+
   private Attributes() {}
 
   /** Returns "" if there is none. */
@@ -38,7 +40,10 @@ public final class Attributes {
   /** The first hundred elements of an array; empty if there is none. */
   public static List<String> texts(Span span, String key) {
     return find(span.attributes(), key) instanceof AttributeValue.ArrayValue array
-        ? array.values().stream().limit(100).map(each -> Texts.shortened(each.text(), 200)).toList()
+        ? array.values().stream()
+            .limit(MAX_TEXTS)
+            .map(each -> Texts.shortened(each.text(), 200))
+            .toList()
         : List.of();
   }
 

@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 public final class RaftGroups {
   public static final int MAX_GROUPS = 10_000;
 
-  /** The ID of each mesh's only named group; empty if it has several. */
+  /** The ID of each mesh's only group; empty if it has several. */
   private final Map<MeshId, Optional<String>> onlyGroup = new HashMap<>();
 
   private BiPredicate<MeshId, String> isReportedByElections = (mesh, id) -> false;
@@ -22,9 +22,7 @@ public final class RaftGroups {
     if (onlyGroup.size() > MAX_GROUPS) {
       onlyGroup.clear();
     }
-    if (!id.isEmpty()) {
-      onlyGroup.merge(mesh, Optional.of(id), (one, other) -> one.filter(id::equals));
-    }
+    onlyGroup.merge(mesh, Optional.of(id), (one, other) -> one.filter(id::equals));
   }
 
   /** The subjects of a group's findings. They name it only if its mesh has several groups. */

@@ -1,19 +1,15 @@
 package io.meshspan.diagnosis.detect.declared;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.topology.node.Node;
-import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ProcessRun;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The processes that report an invariant's attribute under one group's name. Equal names do not
@@ -21,25 +17,34 @@ import java.util.Set;
  * have been set up again, and hashes depend on a key.
  */
 final class ComparedGroup {
-  private static final int MAX_PROCESSES = 256;
+  private static final int MAX_PROCESSES = 2_000;
 
   /** A running process reports within three batches of an exporter with default settings. */
   private static final long CONCURRENT = 15 * SECOND;
 
+  /** The conflicts between two clusters have expired by this time after one of them stops. */
+  private static final long AFTER_OVERLAP = 2 * MINUTE;
+
   /** The key of a finding about the whole group. */
   final FindingKey findingKey;
 
-  long usedAt;
+  final Memberships memberships = new Memberships();
+
+  long usedAt = NEVER;
+
+  /** When a violation within one cluster was last seen, by its spans' clocks. */
+  long violatedUntil = NEVER;
+
+  /** The number of sides of a split that an earlier run of the backend has found. */
+  int restoredSides;
 
   /** When two hashes last differed that may have different keys. */
   long unknownKeyAt = NEVER;
 
   private final BoundedMap<ProcessRun, ComparedProcess> processes;
-  private final Map<Node, Peers> peers = new HashMap<>();
   private int lastNumber;
-
-  /** The IDs in a node's latest list, and all nodes that it has ever listed. */
-  private record Peers(List<String> ids, Set<Node> everListed) {}
+  private long longestSilence;
+  private long overlapAt = NEVER;
 
   ComparedGroup(FindingKey findingKey, Runnable onDropped) {
     this.findingKey = findingKey;
@@ -56,44 +61,33 @@ final class ComparedGroup {
         }
       }
       processes.put(run, process, now);
-      peers.keySet().removeIf(Node::isRetired);
-      peers.values().forEach(each -> each.everListed().removeIf(Node::isRetired));
     }
-    process.memberId = memberId.isEmpty() ? run.node().name() : memberId;
+    Node node = run.node();
+    String nodeId = node.key().isNamed() ? node.key().id() : node.name();
+    process.memberId = memberId.isEmpty() ? nodeId : memberId;
     process.clockOffset = Math.min(process.clockOffset, now - end);
     process.usedAt = now;
+    longestSilence = usedAt == NEVER ? 0 : Math.max(longestSilence, now - usedAt);
     usedAt = now;
     return process;
   }
 
-  void onMembers(Node node, List<String> ids, Nodes nodes) {
-    Set<Node> listed = peers.containsKey(node) ? peers.get(node).everListed() : new HashSet<>();
-    ids.forEach(id -> nodes.find(node, id).ifPresent(listed::add));
-    peers.put(node, new Peers(ids, listed));
+  /** Whether it has been silent for so long that it may have been deleted. */
+  boolean hasEnded(long now) {
+    return longestSilence > 0 && now - usedAt > Math.max(MINUTE, 10 * longestSilence);
   }
 
-  /** Whether the nodes' lists of members show that they are, or were, in one cluster. */
-  boolean areRelated(Node one, Node other) {
-    Peers first = peers.get(one);
-    Peers second = peers.get(other);
-    if (first == null || second == null) {
-      return false;
-    }
-    // An ID that names no node means something only within its service.
-    boolean haveCommonIds =
-        (first.ids().isEmpty() && second.ids().isEmpty())
-            || !Collections.disjoint(first.ids(), second.ids());
-    return first.everListed().contains(other)
-        || second.everListed().contains(one)
-        || (haveCommonIds && one.service().equals(other.service()));
-  }
-
-  /** Whether two processes of a service use one ID: in two clusters, or briefly after a restart. */
+  /** Whether two processes use one ID: in two clusters, or briefly after a restart. */
   boolean hasDuplicateIds() {
-    Set<List<String>> ids = new HashSet<>();
-    return processes.values().stream()
-        .filter(each -> usedAt - each.usedAt < CONCURRENT)
-        .anyMatch(each -> !ids.add(List.of(each.run.service(), each.memberId)));
+    Map<String, ComparedProcess> byId = new HashMap<>();
+    boolean hasDuplicates = false;
+    for (ComparedProcess each : processes.values()) {
+      ComparedProcess other =
+          usedAt - each.usedAt < CONCURRENT ? byId.put(each.memberId, each) : null;
+      hasDuplicates |= other != null;
+      overlapAt = other != null && other.run.overlaps(each.run) ? usedAt : overlapAt;
+    }
+    return hasDuplicates || usedAt - overlapAt < AFTER_OVERLAP;
   }
 
   /**

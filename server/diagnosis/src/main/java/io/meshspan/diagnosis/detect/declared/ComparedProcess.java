@@ -1,6 +1,8 @@
 package io.meshspan.diagnosis.detect.declared;
 
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.ProcessRun;
+import java.util.List;
 
 /** A process whose spans an invariant compares. */
 final class ComparedProcess {
@@ -19,6 +21,13 @@ final class ComparedProcess {
   int hashKey;
 
   long usedAt;
+
+  // Its latest list of members, and when that was last resolved.
+  List<String> listed = List.of();
+  long listedAt = Times.NEVER;
+
+  /** Whether its own list lacks it, as that of an observer or a removed server does. */
+  boolean isOutsider;
 
   ComparedProcess(ProcessRun run, int number) {
     this.run = run;

@@ -1,7 +1,8 @@
 package io.meshspan.diagnosis.detect.declared;
 
-import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
@@ -36,6 +37,9 @@ final class ConvergingValues implements Comparison {
   private static final List<ToLongFunction<ReportedValue>> CLOCKS =
       List.of(ReportedValue::end, ReportedValue::at, it -> it.end() + it.sender().clockOffset);
 
+  /** Stands for all clusters together. */
+  private static final int ALL = -1;
+
   private final String same;
   private final Reporter reporter;
   private final BoundedMap<Key, Senders> byKey;
@@ -47,8 +51,8 @@ final class ConvergingValues implements Comparison {
     final Map<ComparedProcess, History> histories = new LinkedHashMap<>();
     SpanReport latest;
 
-    /** The start of the violation; NEVER if there is none. */
-    long since = NEVER;
+    /** The start of the violation within each cluster, and of that between {@link #ALL}. */
+    Map<Integer, Long> since = Map.of();
 
     Senders(ComparedGroup group) {
       this.group = group;
@@ -80,7 +84,7 @@ final class ConvergingValues implements Comparison {
     this.reporter = reporter;
     this.byKey =
         new BoundedMap<Key, Senders>(MAX_KEYS, it -> it.latest.at(), onDropped, disagreeing::remove)
-            .sparing(each -> each.since != NEVER);
+            .sparing(each -> !each.since.isEmpty());
   }
 
   @Override
@@ -152,21 +156,41 @@ final class ConvergingValues implements Comparison {
         senders.histories.values().stream()
             .filter(each -> now - each.last.at() <= validity && each.last.sender().run.isRunning())
             .toList();
-    List<ReportedValue> values = current.stream().map(each -> each.last).toList();
-    if (values.stream().allMatch(each -> each.value().equals(values.get(0).value()))) {
-      senders.since = NEVER;
-      return false;
+    Map<Integer, List<History>> clusters =
+        current.stream()
+            .collect(
+                groupingBy(
+                    it -> group.memberships.clusterOf(it.last), LinkedHashMap::new, toList()));
+    if (clusters.size() > 1) {
+      clusters.put(ALL, current);
     }
-    if (senders.since == NEVER) {
-      senders.since = earliestViolation(group, current, limits.nanos(Limit.FOR)).orElse(NEVER);
-    }
-    if (senders.since != NEVER) {
-      long until = values.stream().mapToLong(ReportedValue::end).max().orElseThrow();
-      found.add(
-          new Violation(
-              group.findingKey, group, values, senders.latest, senders.since, until, true));
-    }
-    return true;
+    clusters
+        .values()
+        .removeIf(all -> all.stream().map(it -> it.last.value()).distinct().count() < 2);
+    Map<Integer, Long> before = senders.since;
+    senders.since = new HashMap<>();
+    clusters.forEach(
+        (number, all) -> {
+          OptionalLong since =
+              before.containsKey(number)
+                  ? OptionalLong.of(before.get(number))
+                  : earliestViolation(group, all, limits.nanos(Limit.FOR));
+          if (since.isPresent()) {
+            senders.since.put(number, since.getAsLong());
+            List<ReportedValue> values = all.stream().map(each -> each.last).toList();
+            long until = values.stream().mapToLong(ReportedValue::end).max().orElseThrow();
+            found.add(
+                new Violation(
+                    group.findingKey,
+                    group,
+                    values,
+                    senders.latest,
+                    since.getAsLong(),
+                    until,
+                    true));
+          }
+        });
+    return !clusters.isEmpty();
   }
 
   private static OptionalLong earliestViolation(ComparedGroup group, List<History> all, long time) {

@@ -76,11 +76,11 @@ public final class InvariantRule implements SpanRule {
     String memberId = textOf(report.get(AttributeNames.MESH_MEMBER_ID));
     ComparedProcess sender = group.onSpan(node.run(), memberId, end, now);
     if (!invariant.members().isEmpty()) {
-      group.onMembers(node, Attributes.texts(span, invariant.members()), nodes);
+      group.memberships.add(sender, Attributes.texts(span, invariant.members()), nodes, now);
     }
     Comparison.Key key = new Comparison.Key(group, per);
     String value = textOf(report.get(invariant.attribute()));
-    if (value.isEmpty() || !evidence.test(report::get, kind.limits())) {
+    if (value.isEmpty() || sender.isOutsider || !evidence.test(report::get, kind.limits())) {
       comparison.addNone(key, sender, end);
     } else {
       SpanRef ref = SpanRef.of(span, node.name());
@@ -93,10 +93,11 @@ public final class InvariantRule implements SpanRule {
         name.isEmpty()
             ? List.of(Subject.Whole.MESH)
             : List.of(Subject.Whole.MESH, new Subject.OfGroup(name));
-    return groups.getOrAdd(
-        new FindingKey(node.mesh(), kind.name(), subjects),
-        key -> new ComparedGroup(key, onDropped),
-        now);
+    FindingKey key = new FindingKey(node.mesh(), kind.name(), subjects);
+    if (!name.isEmpty() && groups.get(key) != null && groups.get(key).hasEnded(now)) {
+      groups.remove(key);
+    }
+    return groups.getOrAdd(key, any -> new ComparedGroup(key, onDropped), now);
   }
 
   /** A short text that tells values apart; "" for none. The order of a list does not count. */

@@ -120,6 +120,8 @@ final class UniqueValues implements Comparison {
         .anyMatch(
             first ->
                 other.values.stream()
+                    .filter(
+                        it -> group.memberships.clusterOf(it) == group.memberships.clusterOf(first))
                     .anyMatch(it -> group.differ(first, it) && group.isContinuous(first, it)));
   }
 }

@@ -1,12 +1,14 @@
 package io.meshspan.diagnosis.detect.declared;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.detect.declared.Comparison.Violation;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
@@ -40,27 +42,18 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
   /** The first violation stands for all with its finding. */
   void report(List<Violation> violations, long now) {
     Set<FindingKey> reported = new HashSet<>();
-    violations.stream()
-        .filter(each -> reported.add(each.findingKey()))
-        .forEach(each -> report(each, now));
-  }
-
-  private void report(Violation violation, long now) {
-    List<List<ReportedValue>> sides = sidesOf(violation.values());
-    if (invariant.members().isEmpty() || invariant.type() == InvariantType.NEVER_DECREASES) {
-      report(violation, sides, kind.confidence(), false, now);
-      return;
-    }
-    ComparedGroup group = violation.group();
-    boolean hasDuplicateIds = group.hasDuplicateIds();
-    List<List<ReportedValue>> related =
-        sides.stream()
-            .filter(one -> sides.stream().anyMatch(other -> areRelated(group, one, other)))
-            .toList();
-    if (!related.isEmpty() && !hasDuplicateIds) {
-      report(violation, related, kind.confidence(), false, now);
-    } else if (invariant.type() == InvariantType.CONVERGES) {
-      reportUnrelated(violation, sides, hasDuplicateIds, now);
+    for (Violation each : violations) {
+      if (reported.add(each.findingKey())) {
+        ComparedGroup group = each.group();
+        boolean hasDuplicateIds = !invariant.members().isEmpty() && group.hasDuplicateIds();
+        long clusters = each.values().stream().map(group.memberships::clusterOf).distinct().count();
+        if (!hasDuplicateIds && (clusters == 1 || invariant.type() == InvariantType.UNIQUE)) {
+          group.violatedUntil = each.until();
+          send(each, each.since(), kind.confidence(), false, now);
+        } else if (invariant.type() == InvariantType.CONVERGES) {
+          reportUnrelated(each, hasDuplicateIds, now);
+        }
+      }
     }
   }
 
@@ -68,23 +61,29 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
    * A node that cannot discover its peers is alone, and runs the same service. Two sides of several
    * nodes, or of different services, are more often two clusters.
    */
-  private void reportUnrelated(
-      Violation violation, List<List<ReportedValue>> sides, boolean hasDuplicateIds, long now) {
-    // The backend may have restarted since the sides were together.
-    boolean isKnownSplit =
-        reporter
-            .find(violation.findingKey())
-            .filter(open -> open.confidence().compareTo(Confidence.LIKELY) > 0)
-            .isPresent();
-    if (isKnownSplit) {
-      report(violation, sides, kind.confidence(), false, now);
-    } else if (violation.until() - violation.since() >= FORMING
-        || reporter.isOpen(violation.findingKey())) {
+  private void reportUnrelated(Violation violation, boolean hasDuplicateIds, long now) {
+    ComparedGroup group = violation.group();
+    List<List<ReportedValue>> sides = sidesOf(violation.values());
+    Confidence open =
+        reporter.find(violation.findingKey()).map(FindingReport::confidence).orElse(null);
+    boolean isAlertOpen = open != null && open.compareTo(Confidence.LIKELY) > 0;
+    // The backend has restarted since the sides were together, or a node of a known split has.
+    boolean isRestored = group.violatedUntil == NEVER && sides.size() >= group.restoredSides;
+    if (isAlertOpen && (isRestored || (hasDuplicateIds && group.violatedUntil != NEVER))) {
+      group.restoredSides = sides.size();
+      send(violation, violation.since(), kind.confidence(), false, now);
+      return;
+    }
+    if (isAlertOpen && group.violatedUntil == NEVER) {
+      group.violatedUntil = violation.until();
+    }
+    long since = Math.max(violation.since(), group.violatedUntil + FORMING / 2);
+    if (!isAlertOpen && (open != null || violation.until() - since >= FORMING)) {
       boolean isLikely =
           !hasDuplicateIds
               && sides.get(1).size() == 1
               && violation.values().stream().map(it -> it.node().service()).distinct().count() == 1;
-      report(violation, sides, isLikely ? Confidence.LIKELY : Confidence.POSSIBLE, true, now);
+      send(violation, since, isLikely ? Confidence.LIKELY : Confidence.POSSIBLE, true, now);
     }
   }
 
@@ -99,19 +98,9 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
         .toList();
   }
 
-  private static boolean areRelated(
-      ComparedGroup group, List<ReportedValue> one, List<ReportedValue> other) {
-    return !one.get(0).value().equals(other.get(0).value())
-        && one.stream()
-            .anyMatch(a -> other.stream().anyMatch(b -> group.areRelated(a.node(), b.node())));
-  }
-
-  private void report(
-      Violation violation,
-      List<List<ReportedValue>> sides,
-      Confidence confidence,
-      boolean mayBeTwoClusters,
-      long now) {
+  private void send(
+      Violation violation, long since, Confidence confidence, boolean mayBeTwoClusters, long now) {
+    List<List<ReportedValue>> sides = sidesOf(violation.values());
     FindingKey key = violation.findingKey();
     Statement statement = statementOf(violation, sides);
     Limits limits = reporter.limits(key);
@@ -121,7 +110,7 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
         new Detection(
             key,
             isCapped ? Confidence.POSSIBLE : confidence,
-            violation.since(),
+            since,
             violation.until(),
             mayBeTwoClusters ? Sentence.SPLIT_OR_TWO_CLUSTERS.with(statement) : statement,
             sides.stream().map(side -> side.get(0).span()).toList()),

@@ -106,7 +106,9 @@ public final class ElectionTracker implements Rule {
   }
 
   private GroupElections create(Key key, long now) {
-    reporter.topology().raftGroups().add(key.mesh(), key.id());
+    if (!key.id().isEmpty()) { // some spans of a named group may lack its ID
+      reporter.topology().raftGroups().add(key.mesh(), key.id());
+    }
     return new GroupElections(key.mesh(), key.id(), now);
   }
 

@@ -90,12 +90,25 @@ final class Quorum {
       return node.isSending(now) && !node.isWatched() && now - due > MAX_STATUS_DELAY;
     }
 
+    /** Its ID in the lists of voters; "" if they have its node's name. */
+    String id() {
+      return status.fields().text(MESH_MEMBER_ID);
+    }
+
+    List<String> voters() {
+      return status.names(RAFT_VOTERS);
+    }
+
+    boolean hasRole(String role) {
+      return status.fields().text(RAFT_ROLE).equals(role);
+    }
+
+    boolean isIn(List<String> ids) {
+      return ids.contains(status.node().name()) || ids.contains(id());
+    }
+
     boolean isVoter() {
-      List<String> voters = status.names(RAFT_VOTERS);
-      return voters.isEmpty()
-          ? !status.fields().text(RAFT_ROLE).equals(EnumValues.RAFT_ROLE_OBSERVER)
-          : voters.contains(status.node().name())
-              || voters.contains(status.fields().text(MESH_MEMBER_ID));
+      return voters().isEmpty() ? !hasRole(EnumValues.RAFT_ROLE_OBSERVER) : isIn(voters());
     }
   }
 
@@ -228,6 +241,7 @@ final class Quorum {
           && !isForming
           && current.contains(member)
           && hasLostLeader(member)
+          && !isRemoved(member, current)
           && reported.add(node)) {
         reportLostLeader(member, current, now);
       }
@@ -236,17 +250,37 @@ final class Quorum {
     hasFinding = isOpen(KindNames.NO_LEADER, KindNames.STALLED_LOG);
   }
 
-  /** A server without a stable node name comes back as another node, under its ID in the group. */
+  /**
+   * A server without a stable node name comes back as another node, with its old ID or a new one.
+   */
   private void releaseReplaced(List<Member> current, long now) {
     for (Member old : members.values()) {
-      String memberId = old.status.fields().text(MESH_MEMBER_ID);
       if (old.status.node().state().isMissing()
-          && !memberId.isEmpty()
-          && current.stream()
-              .anyMatch(it -> it.status.fields().text(MESH_MEMBER_ID).equals(memberId))) {
+          && !old.id().isEmpty()
+          && (isRemoved(old, current)
+              || current.stream().anyMatch(it -> it.id().equals(old.id())))) {
         nodes.onLeft(old.status.node(), now);
       }
     }
+  }
+
+  /** Whether a leader no longer lists it among the voters. */
+  private static boolean isRemoved(Member member, List<Member> current) {
+    return !member.hasRole(EnumValues.RAFT_ROLE_OBSERVER)
+        && current.stream()
+            .filter(each -> each.hasRole(EnumValues.RAFT_ROLE_LEADER))
+            .anyMatch(leader -> leader.isIn(leader.voters()) && !member.isIn(leader.voters()));
+  }
+
+  /** Whether a status is of this group, and not of another one with its name. */
+  boolean includes(Span status, Node node) {
+    if (members.containsKey(node)) {
+      return true;
+    }
+    List<String> voters = Attributes.texts(status, RAFT_VOTERS);
+    return members.values().stream()
+        .map(Member::voters)
+        .anyMatch(it -> it.isEmpty() || voters.isEmpty() || !Collections.disjoint(it, voters));
   }
 
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */

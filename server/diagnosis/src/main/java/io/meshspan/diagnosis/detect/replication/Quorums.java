@@ -42,6 +42,9 @@ public final class Quorums {
   /** A server that reports other groups, but not this one for so long, has left it. */
   private static final long LEFT_AFTER = MINUTE;
 
+  /** Groups with one name and no common voter are numbered. */
+  private static final int MAX_NAMESAKES = 16;
+
   private final Nodes nodes;
   private final Reporter reporter;
   private final BoundedMap<Key, Quorum> groups;
@@ -68,11 +71,16 @@ public final class Quorums {
 
   public void onStatus(Span span, Node node, long now) {
     lastStatusAt.put(node, now);
+    Key first = Key.of(span, node);
+    Key own = first;
+    for (int n = 2;
+        n <= MAX_NAMESAKES && groups.get(own) != null && !groups.get(own).includes(span, node);
+        n++) {
+      own = new Key(first.mesh(), first.protocol(), (first.id() + " #" + n).strip());
+    }
     groups
         .getOrAdd(
-            Key.of(span, node),
-            key -> new Quorum(nodes, reporter, key.mesh(), key.id(), key.protocol(), now),
-            now)
+            own, key -> new Quorum(nodes, reporter, key.mesh(), key.id(), key.protocol(), now), now)
         .onStatus(span, node, now);
   }
 

@@ -68,9 +68,7 @@ public final class ProcessRun {
 
   /** Whether it has neither ended nor been replaced, as far as is known. */
   public boolean isRunning() {
-    return node.isUp()
-        && !hasStopped
-        && (node.runs().overlapsAny(this) || !node.runs().hasSuccessor(this));
+    return node.isUp() && (node.runs().overlapsAny(this) || !node.runs().hasSuccessor(this));
   }
 
   /** Whether its node has a configured ID, and has had no other process. */
