@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -91,7 +92,7 @@ final class SettingChanges {
     }
   }
 
-  private void reportListeners(Node node, TreeMap<Long, List<String>> byStart) {
+  private void reportListeners(Node node, NavigableMap<Long, List<String>> byStart) {
     for (long at : byStart.tailMap(scan.window.start).keySet()) {
       List<String> now = byStart.get(at);
       List<String> old = byStart.lowerKey(at) == null ? now : byStart.lowerEntry(at).getValue();
