@@ -38,7 +38,6 @@ final class EverySpan {
    */
   private static final Set<String> OF_SERVERS =
       Set.of(
-          "raft.status",
           "raft.log_flush",
           "raft.catch_up",
           "raft.session_expiry",

@@ -12,13 +12,18 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * The traced divisions of one or more servers. While there are any, a daemon thread ends overdue
- * spans five times per second. During an election or a measured flush it also polls every few
- * milliseconds, because Ratis reports neither a lost election nor the end of a flush. Thread-safe.
+ * spans and reads the statuses five times per second. During an election or a measured flush it
+ * also polls every few milliseconds, because Ratis reports neither a lost election nor the end of a
+ * flush. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the tasks handle their exceptions
 final class DivisionRegistry {
   private static final long SWEEP_MILLIS = 200;
   private static final long POLL_MILLIS = 3;
+  private static final int SWEEPS_PER_SECOND = (int) (1000 / SWEEP_MILLIS);
+
+  /** With more divisions than this, each repeats an unchanged status less often. */
+  private static final int MAX_STATUSES_PER_SECOND = 100;
 
   private final Meshspan meshspan;
   private final RatisErrorGuard guard;
@@ -79,11 +84,12 @@ final class DivisionRegistry {
   }
 
   private void sweep() {
+    int sweepsPerStatus = SWEEPS_PER_SECOND * (1 + (byId.size() - 1) / MAX_STATUSES_PER_SECOND);
     for (DivisionTracing tracing : byId.values()) {
       if (tracing.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
         close(tracing.division());
       } else {
-        tracing.sweep();
+        tracing.sweep(sweepsPerStatus);
       }
     }
   }

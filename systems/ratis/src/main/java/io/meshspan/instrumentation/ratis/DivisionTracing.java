@@ -32,7 +32,9 @@ final class DivisionTracing {
   private final CommitRecorder commits;
   private final ElectionRecorder elections;
   private final FollowerReplications followers;
+  private final StatusRecorder statuses;
   private final AtomicLong lastIndexAtStart = new AtomicLong(UNKNOWN);
+  private volatile boolean reportsStatus;
 
   /**
    * Creates the tracing of a division.
@@ -51,10 +53,24 @@ final class DivisionTracing {
     this.commits = new CommitRecorder(member, flushes);
     this.elections = new ElectionRecorder(member);
     this.followers = new FollowerReplications(member, division);
+    this.statuses = new StatusRecorder(member, division);
   }
 
   RaftServer.Division division() {
     return division;
+  }
+
+  // --- status
+
+  /** Starts to record the status. The caller must report each {@link #leaderChanged}. */
+  DivisionTracing reportingStatus() {
+    reportsStatus = true;
+    return this;
+  }
+
+  /** Called when this server learns of a leader. The caller must hold the division's lock. */
+  void leaderChanged() {
+    guard.run(statuses::leaderChanged);
   }
 
   // --- elections
@@ -224,8 +240,11 @@ final class DivisionTracing {
     return elections.isOpen() || flushes.isRunning();
   }
 
-  /** Ends overdue spans. */
-  void sweep() {
+  /** Ends overdue spans, and records the status if it is due. */
+  void sweep(int sweepsPerStatus) {
+    if (reportsStatus) {
+      guard.run(() -> statuses.sweep(sweepsPerStatus));
+    }
     guard.run(commits::sweep);
     guard.run(followers::sweep);
     endElectionIfDecided();

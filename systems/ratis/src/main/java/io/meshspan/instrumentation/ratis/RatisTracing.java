@@ -21,15 +21,15 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Traces one Ratis server: elections in which it is a candidate, replication, and committed
- * entries. It changes neither the log nor the requests between servers, so servers with and without
- * it can be mixed.
+ * Traces one Ratis server: its status, elections in which it is a candidate, replication, and
+ * committed entries. It changes neither the log nor the requests between servers, so servers with
+ * and without it can be mixed.
  *
  * <pre>{@code
  * RatisTracing tracing = RatisTracing.of(meshspan, "node-1");
  * tracing.configure(properties, parameters);                       // elections, replication
  * RaftServer.newBuilder().setProperties(properties).setParameters(parameters)
- *     .setStateMachine(tracing.traced(stateMachine)) …             // commits
+ *     .setStateMachine(tracing.traced(stateMachine)) …             // commits, status
  * TracedWrites.of(meshspan, client).send(message);                 // in the client
  * }</pre>
  *
@@ -92,9 +92,9 @@ public final class RatisTracing {
   }
 
   /**
-   * Wraps a state machine to record its commits. It receives messages and entries without the
-   * envelopes of {@link TracedMessage}. Pass the result to Ratis, and keep a reference to your own:
-   * Ratis's {@code Division.getStateMachine()} returns the wrapper.
+   * Wraps a state machine to record its commits and the server's status. It receives messages and
+   * entries without the envelopes of {@link TracedMessage}. Pass the result to Ratis, and keep a
+   * reference to your own: Ratis's {@code Division.getStateMachine()} returns the wrapper.
    */
   public StateMachine traced(StateMachine stateMachine) {
     return new TracedStateMachine(stateMachine, this);
@@ -135,7 +135,8 @@ public final class RatisTracing {
                   + " and the parameters that were passed to RatisTracing.configure, and set the RPC"
                   + " type before that call.");
     }
-    return guard.get(() -> divisions.open(server.getDivision(groupId), nodeId), null);
+    return guard.get(
+        () -> divisions.open(server.getDivision(groupId), nodeId).reportingStatus(), null);
   }
 
   void stateMachineClosed(DivisionTracing tracing) {

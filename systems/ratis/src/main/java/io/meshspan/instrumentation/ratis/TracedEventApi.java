@@ -9,7 +9,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.StateMachine;
 
-/** Passes Ratis's events to the application's state machine, then to tracing. */
+/** Passes Ratis's events to the application's state machine, and to tracing. */
 final class TracedEventApi implements StateMachine.EventApi {
   private final StateMachine.EventApi application;
   private final DivisionTracing division;
@@ -21,6 +21,7 @@ final class TracedEventApi implements StateMachine.EventApi {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
+    division.leaderChanged(); // first, since the application may be slow or throw
     application.notifyLeaderChanged(member, newLeader);
     if (member.getPeerId().equals(newLeader)) {
       division.becameLeader();

@@ -146,6 +146,7 @@ final class Cluster implements AutoCloseable {
     private RaftProperties properties() {
       RaftProperties properties = new RaftProperties();
       RaftServerConfigKeys.setStorageDir(properties, List.of(directory.resolve(id()).toFile()));
+      GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
       GrpcConfigKeys.Server.setPort(properties, port());
       RaftServerConfigKeys.LeaderElection.setPreVote(properties, preVote);
       RaftServerConfigKeys.Rpc.setRequestTimeout(properties, millis(1000));

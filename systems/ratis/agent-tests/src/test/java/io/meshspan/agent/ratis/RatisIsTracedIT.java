@@ -61,6 +61,11 @@ final class RatisIsTracedIT {
     awaitReplications(first);
 
     String leader = group.awaitLeader();
+    for (String id : SERVERS) {
+      testBed.awaitSpan(
+          "raft.status",
+          span -> has(span, "mesh.node.id", id) && has(span, "raft.leader.id", leader));
+    }
     group.stop(leader);
     String command = setup.transport() == GRPC ? "write-async" : "write";
     String crossing = traceOf(traced.ask(command + " b"), "b");
@@ -121,7 +126,7 @@ final class RatisIsTracedIT {
 
     assertThat(testBed.spans())
         .extracting(ReceivedSpan::name)
-        .filteredOn(name -> name.startsWith("raft."))
+        .filteredOn(name -> name.startsWith("raft.") && !name.equals("raft.status"))
         .containsExactlyInAnyOrder("raft.leader_election", "raft.write", "raft.commit");
   }
 

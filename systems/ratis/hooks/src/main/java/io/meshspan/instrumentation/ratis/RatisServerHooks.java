@@ -33,7 +33,7 @@ public final class RatisServerHooks {
         () -> {
           if (!isOfLibrary(division.getStateMachine())
               && !isOfLibrary(division.getRaftServer().getFactory())) {
-            DIVISIONS.open(division, division.getId().toString());
+            DIVISIONS.open(division, division.getId().toString()).reportingStatus();
           }
         });
   }
@@ -68,6 +68,13 @@ public final class RatisServerHooks {
     DivisionTracing tracing = find(division);
     if (tracing != null) {
       tracing.becameLeader();
+    }
+  }
+
+  public static void leaderChanged(RaftServer.Division division) {
+    DivisionTracing tracing = find(division);
+    if (tracing != null) {
+      tracing.leaderChanged();
     }
   }
 

@@ -9,6 +9,7 @@ import io.meshspan.instrumentation.ratis.ServerAdvice.BecomeLeader;
 import io.meshspan.instrumentation.ratis.ServerAdvice.Close;
 import io.meshspan.instrumentation.ratis.ServerAdvice.CompareTerm;
 import io.meshspan.instrumentation.ratis.ServerAdvice.Flush;
+import io.meshspan.instrumentation.ratis.ServerAdvice.LearnLeader;
 import io.meshspan.instrumentation.ratis.ServerAdvice.ReceiveEntries;
 import io.meshspan.instrumentation.ratis.ServerAdvice.ReceiveResponse;
 import io.meshspan.instrumentation.ratis.ServerAdvice.RequestVote;
@@ -17,7 +18,7 @@ import io.meshspan.instrumentation.ratis.ServerAdvice.Start;
 import io.meshspan.instrumentation.ratis.ServerAdvice.Submit;
 import java.util.List;
 
-/** Traces the elections, replication and commits of Ratis servers. */
+/** Traces the status, elections, replication and commits of Ratis servers. */
 public final class RatisServerLibrary extends RatisLibrary {
   private static final String RATIS = "org.apache.ratis.";
   private static final String SERVER = RATIS + "server.impl.RaftServerProxy";
@@ -37,6 +38,7 @@ public final class RatisServerLibrary extends RatisLibrary {
     return List.of(
         required(DIVISION, "start()", Start.class),
         required(DIVISION, "close()", Close.class),
+        required(DIVISION, "onGroupLeaderElected()", LearnLeader.class),
         // Elections. An application has the jar of only one transport, and 3.2 renamed gRPC's
         // class.
         optional(RATIS + "grpc.server.GrpcService", VOTE, RequestVote.class),

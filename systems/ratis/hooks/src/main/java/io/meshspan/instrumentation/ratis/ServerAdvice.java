@@ -59,6 +59,15 @@ final class ServerAdvice {
     }
   }
 
+  static final class LearnLeader {
+    private LearnLeader() {}
+
+    @Advice.OnMethodEnter(suppress = Throwable.class)
+    static void onEnter(@Advice.This RaftServer.Division division) {
+      RatisServerHooks.leaderChanged(division);
+    }
+  }
+
   static final class SendEntries {
     private SendEntries() {}
 
