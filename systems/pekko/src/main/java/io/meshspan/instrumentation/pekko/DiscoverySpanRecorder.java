@@ -71,7 +71,7 @@ final class DiscoverySpanRecorder {
   }
 
   /** A configured node id reaches peers only as a role. Without one, the address is the id. */
-  private static String idOf(Member member) {
+  static String idOf(Member member) {
     return member.getRoles().stream()
         .filter(role -> role.startsWith(ID_ROLE))
         .map(role -> role.substring(ID_ROLE.length()))

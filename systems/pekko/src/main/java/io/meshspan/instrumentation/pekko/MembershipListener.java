@@ -12,7 +12,8 @@ import org.apache.pekko.cluster.MemberStatus;
 
 /**
  * Subscribes to cluster events. Events in quick succession, such as after a restart or a partition,
- * form one round, which becomes one span. The first round starts with the system.
+ * form one round, which becomes one span. The first round starts with the system. It also polls the
+ * view.
  */
 final class MembershipListener extends AbstractActorWithTimers {
   /** The time without events that ends a round. */
@@ -22,6 +23,7 @@ final class MembershipListener extends AbstractActorWithTimers {
   private static final Duration MAX_DURATION = Duration.ofSeconds(10);
 
   private final DiscoverySpanRecorder spans;
+  private final ViewSpanRecorder views;
   private final AtomicInteger reachablePeers;
   private final PekkoErrorGuard guard;
   private final MembershipView<Member> membership = new MembershipView<>();
@@ -31,12 +33,17 @@ final class MembershipListener extends AbstractActorWithTimers {
 
   private enum Tick {
     QUIET,
-    MAX_DURATION
+    MAX_DURATION,
+    VIEW
   }
 
   MembershipListener(
-      DiscoverySpanRecorder spans, AtomicInteger reachablePeers, PekkoErrorGuard guard) {
+      DiscoverySpanRecorder spans,
+      ViewSpanRecorder views,
+      AtomicInteger reachablePeers,
+      PekkoErrorGuard guard) {
     this.spans = spans;
+    this.views = views;
     this.reachablePeers = reachablePeers;
     this.guard = guard;
   }
@@ -56,6 +63,7 @@ final class MembershipListener extends AbstractActorWithTimers {
             ClusterEvent.ReachabilityEvent.class,
             ClusterEvent.getClusterShuttingDownInstance().getClass());
     reachablePeers.set(0);
+    getTimers().startTimerWithFixedDelay(Tick.VIEW, Tick.VIEW, ViewSpanRecorder.POLL_INTERVAL);
   }
 
   @Override
@@ -72,10 +80,13 @@ final class MembershipListener extends AbstractActorWithTimers {
     if (isShuttingDown) {
       return; // Pekko now reports all members as removed, although they keep running
     }
-    if (message instanceof Tick) {
+    if (message == Tick.VIEW) {
+      views.poll(cluster());
+    } else if (message instanceof Tick) {
       endRound();
     } else if (message.equals(ClusterEvent.getClusterShuttingDownInstance())) {
       isShuttingDown = true;
+      getTimers().cancel(Tick.VIEW);
       endRound();
     } else if (message instanceof ClusterEvent.MemberUp event) {
       update(event.member(), membership::onUp);
@@ -122,7 +133,8 @@ final class MembershipListener extends AbstractActorWithTimers {
     Instant start = roundStart;
     if (start != null) {
       roundStart = null;
-      getTimers().cancelAll();
+      getTimers().cancel(Tick.QUIET);
+      getTimers().cancel(Tick.MAX_DURATION);
       spans.record(membership.takeChanges(), membership.reachableCount(), start, roundEnd);
     }
   }

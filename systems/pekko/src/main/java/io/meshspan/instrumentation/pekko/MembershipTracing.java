@@ -29,8 +29,9 @@ final class MembershipTracing {
           if (isCluster(system)) {
             DiscoverySpanRecorder spans =
                 new DiscoverySpanRecorder(meshspan, nodeId, defaultNodeId(system));
+            ViewSpanRecorder views = new ViewSpanRecorder(meshspan, nodeId);
             Props listener =
-                Props.create(MembershipListener.class, spans, tracing.reachablePeers, guard);
+                Props.create(MembershipListener.class, spans, views, tracing.reachablePeers, guard);
             // A local deployment is exempt from pekko.actor.serialize-creators.
             system.systemActorOf(listener.withDeploy(Deploy.local()), "meshspan-membership");
           }

@@ -13,7 +13,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 
 /**
  * Traces one actor system. In a cluster, membership is recorded from the start: {@code
- * mesh.node_discovery}. Replicated data is traced if it is wrapped:
+ * mesh.node_discovery} and {@code mesh.view}. Replicated data is traced if it is wrapped:
  *
  * <pre>{@code
  * Key<TracedData<LWWMap<String, String>>> LINKS = TracedData.key("links");

@@ -80,6 +80,9 @@ final class PekkoIT {
     assertThat(peer.ask("add bread")).isEqualTo("added");
     awaitReply(traced, "read", CART);
     List<String> withTracing = describe(traced);
+    String seed = "shop@127.0.0.1:" + seedPort;
+    testBed.awaitSpan(
+        "mesh.view", span -> seed.equals(span.attributes().get("mesh.coordinator.id")));
 
     peer.terminate();
     awaitEvent("mesh.node.removed");
