@@ -110,6 +110,21 @@ final class MeshScenarios extends Scenarios {
     spans.watcherStatus("load", WatcherState.STOPPED).run(span -> context.take(node, 20));
   }
 
+  /** All nodes report the same view of their group. */
+  void view() {
+    List<String> members = context.names();
+    context.atOnce(
+        context.nodes(),
+        node ->
+            node.meshspan()
+                .mesh()
+                .view(members)
+                .coordinatorId(members.get(0))
+                .groupId("gossip")
+                .viewId(members.size())
+                .run(span -> context.take(node, 5)));
+  }
+
   /** A peer rejects one login. */
   void rejectedLogin() {
     SimulatedNode node = context.anyNode();

@@ -21,6 +21,7 @@ final class RaftScenarios extends Scenarios {
   private final OpenRequests writes;
   private long term = 7;
   private long index = 4_180;
+  private long reportedUntil;
 
   RaftScenarios(ScenarioContext context, MeshScenarios mesh, OpenRequests writes) {
     super(context);
@@ -46,8 +47,16 @@ final class RaftScenarios extends Scenarios {
     }
   }
 
-  /** An election, which the candidate usually wins. */
+  /** Elections until one is won, which is usually the first. */
   void election() {
+    boolean isWon;
+    do {
+      isWon = campaign();
+    } while (!isWon);
+    status();
+  }
+
+  private boolean campaign() {
     SimulatedNode candidate = context.peerOf(context.leader());
     List<SimulatedNode> peers = context.peersOf(candidate);
     try (PreVoteSpan span = candidate.meshspan().raft().preVote(term, candidate.name())) {
@@ -71,13 +80,16 @@ final class RaftScenarios extends Scenarios {
       } else {
         span.failed(SimulatedFailure.TIMED_OUT.about("a majority"));
       }
+      return isWon;
     }
-    status();
   }
 
   /** Each server reports its role, and its longest flush. */
   void status() {
+    // Scenarios overlap in time, but a term must not be reported before an earlier one.
+    context.waitUntil(reportedUntil);
     context.atOnce(context.nodes(), this::report);
+    reportedUntil = context.now();
   }
 
   private void report(SimulatedNode node) {
@@ -85,6 +97,7 @@ final class RaftScenarios extends Scenarios {
     raft.logFlush().groupId("ledger").run(span -> context.take(node, 900));
     raft.status(term, node.equals(context.leader()) ? RaftRole.LEADER : RaftRole.FOLLOWER)
         .leaderId(context.leader().name())
+        .voters(context.names())
         .commitIndex(index)
         .groupId("ledger")
         .run(span -> context.take(node, 5));

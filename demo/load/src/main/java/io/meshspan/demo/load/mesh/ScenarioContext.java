@@ -41,6 +41,10 @@ final class ScenarioContext {
     return nodes;
   }
 
+  List<String> names() {
+    return nodes.stream().map(SimulatedNode::name).toList();
+  }
+
   /** A random node; the first ones are far more likely. */
   SimulatedNode anyNode() {
     return random.oneOf(skewed);
@@ -71,6 +75,11 @@ final class ScenarioContext {
   /** Advances the time without drawing a random number. */
   void takeExactly(long micros) {
     clock.advance(micros * 1_000);
+  }
+
+  /** Advances the time, unless it is later already. */
+  void waitUntil(long epochNanos) {
+    clock.set(Math.max(clock.now(), epochNanos));
   }
 
   /** Advances the time by the latency of a network link. */

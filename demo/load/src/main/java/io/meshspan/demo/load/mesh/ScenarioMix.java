@@ -69,6 +69,7 @@ final class ScenarioMix {
     mix.add(Family.MESH, 0.05, mesh::restart);
     mix.add(Family.MESH, 0.05, mesh::pause);
     mix.add(Family.MESH, 0.05, mesh::status);
+    mix.add(Family.MESH, 0.05, mesh::view);
     mix.add(Family.MESH, 0.02, mesh::rejectedLogin);
     mix.add(Family.MESH, 0.04, mesh::clientBurst);
     mix.add(Family.CRDT, 10, crdt::gossip);

@@ -46,6 +46,14 @@ final class Gathered implements SpanExporter {
     return value == null ? "" : value;
   }
 
+  static List<String> texts(SpanData span, String key) {
+    return span.getAttributes().get(AttributeKey.stringArrayKey(key));
+  }
+
+  static long term(SpanData span) {
+    return span.getAttributes().get(AttributeKey.longKey("raft.term"));
+  }
+
   static String service(SpanData span) {
     return span.getResource().getAttribute(AttributeKey.stringKey("service.name"));
   }

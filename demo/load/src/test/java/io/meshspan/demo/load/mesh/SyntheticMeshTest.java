@@ -13,6 +13,7 @@ import io.opentelemetry.sdk.trace.data.LinkData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,54 @@ final class SyntheticMeshTest {
 
     assertThat(MESH.spans().stream().map(SpanData::getName).collect(Collectors.toSet()))
         .isEqualTo(registry);
+  }
+
+  /** At a high rate, an election lasts longer than the time to the next. */
+  @Test
+  void raftStatusesAreThoseOfACorrectRaft() {
+    Gathered gathered = new Gathered();
+    try (SyntheticMesh mesh =
+        SyntheticMesh.seeded(3).families(EnumSet.of(Family.RAFT)).exportingTo(gathered, 512)) {
+      for (int i = 0; i < 5_000; i++) {
+        mesh.play(Gathered.START + i * 10_000L);
+      }
+    }
+    Map<Long, String> winners = new HashMap<>(Map.of(7L, "node-1"));
+    for (SpanData span : gathered.spans()) {
+      if (Gathered.text(span, "raft.election.outcome").equals("won")) {
+        winners.put(Gathered.term(span), Gathered.service(span));
+      }
+    }
+    Map<String, List<SpanData>> byNode =
+        gathered.spans().stream()
+            .filter(span -> span.getName().equals("raft.status"))
+            .sorted(Comparator.comparingLong(SpanData::getStartEpochNanos))
+            .collect(Collectors.groupingBy(Gathered::service));
+
+    assertThat(winners).hasSizeGreaterThan(20);
+    assertThat(byNode).hasSize(5);
+    for (List<SpanData> statuses : byNode.values()) {
+      assertThat(statuses).map(Gathered::term).isSorted();
+      for (SpanData span : statuses) {
+        assertThat(Gathered.text(span, "raft.leader.id"))
+            .isEqualTo(winners.get(Gathered.term(span)));
+        assertThat(Gathered.texts(span, "raft.voters")).hasSameElementsAs(byNode.keySet());
+      }
+    }
+  }
+
+  @Test
+  void allNodesHaveTheSameView() {
+    List<SpanData> views =
+        MESH.spans().stream().filter(span -> span.getName().equals("mesh.view")).toList();
+
+    assertThat(views.stream().map(Gathered::service).distinct()).hasSize(5);
+    assertThat(views)
+        .map(span -> Gathered.text(span, "mesh.coordinator.id"))
+        .containsOnly("node-1");
+    assertThat(views)
+        .map(span -> Gathered.texts(span, "mesh.members"))
+        .containsOnly(List.of("node-1", "node-2", "node-3", "node-4", "node-5"));
   }
 
   @Test
