@@ -21,6 +21,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The values of one attribute in a node's spans, oldest first, and how they leave the baseline. */
 final class AttributeSeries {
@@ -52,6 +53,7 @@ final class AttributeSeries {
   private static final double MIN_LAG = 200;
 
   private static final int MAX_PARTITIONS = 3;
+  private static final int MAX_MEMBERS = 4;
   private static final Pattern POSITION =
       Pattern.compile("\\.((committed|end|index|height)$|offset\\.)");
 
@@ -144,12 +146,29 @@ final class AttributeSeries {
         Words.sequence(
             IntStream.range(start - 1, times.length)
                 .filter(i -> i < start || isTransition.test(i))
-                .mapToObj(i -> values[i] == null ? "none" : Words.value(values[i]))
+                .mapToObj(this::textOf)
                 .toList());
     IntToDoubleFunction charted =
         i -> key.isNumber() ? Declarations.numberOf(values[i]) : isOther.test(i) ? 1 : 0;
     return Optional.of(
         shifted(key.isNumber() ? "" : text, text, others.getMin(), others.getMax(), charted));
+  }
+
+  /** Of members, the number and the change: a shortened list would hide who came or went. */
+  private String textOf(int i) {
+    if (!key.name().equals(AttributeNames.MESH_MEMBERS) || values[i] == null) {
+      return values[i] == null ? "none" : Words.value(values[i]);
+    }
+    List<String> now = spans.get(i).texts(key.name());
+    List<String> before = i < start ? now : spans.get(i - 1).texts(key.name());
+    List<String> changes =
+        Stream.concat(
+                before.stream().filter(id -> !now.contains(id)).sorted().map(id -> "-" + id),
+                now.stream().filter(id -> !before.contains(id)).sorted().map(id -> "+" + id))
+            .map(id -> CodeNames.line(id, 80))
+            .toList();
+    return now.size()
+        + (changes.isEmpty() ? "" : " (" + Words.list(changes, MAX_MEMBERS, ", ") + ")");
   }
 
   /** A position that went back. */

@@ -2,6 +2,7 @@ package io.meshspan.query.changes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.SpanActivity;
@@ -30,7 +31,7 @@ final class Declarations {
   /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "mesh\\.(node\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol"
+          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol"
               + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.(?!end|committed).*)");
 
   /** An attribute of a span. */
@@ -81,7 +82,7 @@ final class Declarations {
 
   /** Whether spans with this name are periodic reports, rather than operations. */
   boolean isStatus(String name) {
-    return isTyped(name) && name.endsWith("status");
+    return isTyped(name) && (name.endsWith("status") || name.equals(SpanNames.MESH_VIEW));
   }
 
   boolean isTyped(String name) {

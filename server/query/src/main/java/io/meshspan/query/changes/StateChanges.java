@@ -34,7 +34,7 @@ final class StateChanges {
   private static final int MAX_ATTRIBUTES = 6;
 
   /** The attributes of a status in which healthy nodes agree. */
-  private static final Pattern SHARED = Pattern.compile(".*\\.(version|leader\\.id)");
+  private static final Pattern SHARED = Pattern.compile(".*\\.(version|(leader|coordinator)\\.id)");
 
   private record Subject(MeshId mesh, String name, String subject) {}
 

@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * @param first the start of the oldest
  * @param last the start of the newest
- * @param number the block height, the round or the partitions led of the newest
+ * @param number the block height, the round, the members or the partitions led of the newest
  */
 public record Activity(
     NodeKey node,
@@ -31,6 +31,7 @@ public record Activity(
   static final String COMMIT = SpanNames.RAFT_COMMIT;
   static final String REPLICATION = SpanNames.RAFT_LOG_REPLICATE;
   static final String STATUS = SpanNames.RAFT_STATUS;
+  static final String VIEW = SpanNames.MESH_VIEW;
 
   /** The state of commits that a restarted server repeats. They say nothing about the present. */
   static final String REPLAYED = "replayed";
@@ -42,7 +43,7 @@ public record Activity(
           EnumValues.RAFT_ELECTION_OUTCOME_TIMED_OUT, EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED);
 
   /**
-   * What the spans have in common. Only Raft's have a group, a protocol and a term.
+   * What the spans have in common. Raft's have a group, a protocol and a term, and views a group.
    *
    * @param state a role, an outcome or a broker's state; "" for none
    */

@@ -65,6 +65,7 @@ public final class ActivityScan {
           Activity.COMMIT,
           Activity.REPLICATION,
           Activity.STATUS,
+          Activity.VIEW,
           NodeRoles.BROKER,
           NodeRoles.AGGREGATION,
           NodeRoles.TRAINING,
@@ -81,6 +82,10 @@ public final class ActivityScan {
               AttributeNames.RAFT_ELECTION_OUTCOME,
               AttributeNames.RAFT_PRE_VOTE_OUTCOME,
               AttributeNames.RAFT_ENTRIES_REPLAYED,
+              AttributeNames.MESH_GROUP_ID,
+              AttributeNames.MESH_MEMBER_ID,
+              AttributeNames.MESH_COORDINATOR_ID,
+              AttributeNames.MESH_MEMBERS,
               AttributeNames.LEDGER_BLOCK_HEIGHT,
               AttributeNames.FL_ROUND,
               AttributeNames.RAFT_PROTOCOL,
@@ -350,7 +355,8 @@ public final class ActivityScan {
     ofProcess.forEach(key -> lacking.remove(key.type().name()));
     lacking.addAll(EVENTS);
     if (hasAtMostOne(ofProcess, key -> key.sender().nodeId())
-        && hasAtMostOne(ofProcess, key -> key.type().group())) {
+        && hasAtMostOne(
+            ofProcess, key -> key.type().name().equals(Activity.VIEW) ? "" : key.type().group())) {
       for (String event : EVENTS) {
         long newer =
             ofProcess.stream()
@@ -389,7 +395,7 @@ public final class ActivityScan {
     long start = span.startEpochNanos();
     NodeNames.Sender sender =
         names.add(span.series().resource(), SpanSums.label(fields, ProcessIdentity.NODE_ID), start);
-    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span, fields)), any -> new Sum());
+    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span, fields, sender)), any -> new Sum());
     if (start >= sum.last && ROLES.contains(span.series().name())) {
       sum.number =
           number(
@@ -397,6 +403,7 @@ public final class ActivityScan {
               switch (span.series().name()) {
                 case NodeRoles.BLOCK -> AttributeNames.LEDGER_BLOCK_HEIGHT;
                 case NodeRoles.BROKER -> AttributeNames.REPLICATION_PARTITIONS_LEADING;
+                case Activity.VIEW -> AttributeNames.MESH_MEMBERS;
                 default -> AttributeNames.FL_ROUND;
               });
     }
@@ -404,8 +411,13 @@ public final class ActivityScan {
     return into.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
   }
 
-  private static Activity.Type typeOf(SpanCursor span, SpanFields fields) {
+  private static Activity.Type typeOf(SpanCursor span, SpanFields fields, NodeNames.Sender sender) {
     String name = span.series().name();
+    if (name.equals(Activity.VIEW)) {
+      String group = SpanSums.label(fields, AttributeNames.MESH_GROUP_ID);
+      String role = ViewRoles.stateOf(fields, sender);
+      return new Activity.Type(name, span.series().kind(), group, "", role, Activity.NO_TERM);
+    }
     if (!name.startsWith("raft.")) {
       String state =
           name.equals(NodeRoles.BROKER) || name.equals(SpanNames.REPLICATION_BROKER_CHANGE)
@@ -432,7 +444,7 @@ public final class ActivityScan {
   }
 
   private static OptionalLong number(SpanFields fields, String key) {
-    double number = fields.decimal(key);
+    double number = SpanSums.number(fields, key);
     return Double.isFinite(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
   }
 

@@ -104,11 +104,13 @@ public record NodeRoles(
         scan.activities().stream()
             .filter(each -> each.is(BROKER))
             .collect(toMap(each -> each.node().mesh(), Activity::last, Math::max));
+    Map<NodeKey, List<String>> views = ViewRoles.of(scan.activities());
     List<NodeRoles> nodes = new ArrayList<>();
     histories.forEach(
         (key, history) -> {
           long lastReport = lastReports.getOrDefault(key.mesh(), history.lastHeard());
           List<String> roles = new ArrayList<>(leaders.getOrDefault(key, raftRole(history)));
+          roles.addAll(views.getOrDefault(key, List.of()));
           Optional.ofNullable(aggregations.get(key.mesh()))
               .filter(each -> each.node().equals(key))
               .ifPresent(each -> roles.add("aggregator" + numbered(", round", each)));

@@ -15,7 +15,7 @@ import java.util.function.BinaryOperator;
 /** Who leads a group whose servers report their status once a second. */
 final class ReportedLeader {
   /** Longer than exporters wait with a batch, and than clocks usually differ. */
-  private static final long SILENCE = Duration.ofSeconds(15).toNanos();
+  static final long SILENCE = Duration.ofSeconds(15).toNanos();
 
   private ReportedLeader() {}
 

@@ -11,6 +11,7 @@ import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
+import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
@@ -96,6 +97,14 @@ public record SpanSums(
     return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) : text;
   }
 
+  /** Reads a number; NaN for none. A list counts as its length. */
+  static double number(SpanFields fields, String key) {
+    AttributeValue value = fields.get(key);
+    return value instanceof AttributeValue.ArrayValue list
+        ? list.values().size()
+        : SpanFields.decimalOf(value);
+  }
+
   private static final class Collector implements SpanObserver {
     private final SumsQuery query;
     private final SpanColumns columns;
@@ -130,7 +139,7 @@ public record SpanSums(
               .computeIfAbsent((int) ((at - start) / step), any -> newStep());
       cell.spans().add(span);
       for (String name : query.values()) {
-        double number = fields.decimal(name);
+        double number = number(fields, name);
         if (Math.abs(number) < 1e300) { // sums stay finite
           cell.values().merge(name, new Value(1, number, number, number, number, at), Value::plus);
         }

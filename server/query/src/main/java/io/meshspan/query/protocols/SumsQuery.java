@@ -11,7 +11,7 @@ import java.util.Set;
  * @param names of spans; empty for all
  * @param filter what spans must pass besides
  * @param by attributes whose values separate series
- * @param values numeric attributes to sum
+ * @param values numeric attributes to sum, or lists whose lengths to sum
  * @param steps about the number of cells in time; 1 for the whole range
  * @param spans about the most spans to read: the newest
  */

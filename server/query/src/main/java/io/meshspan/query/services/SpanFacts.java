@@ -34,6 +34,7 @@ public final class SpanFacts {
       Set.of(
           SpanNames.RAFT_STATUS,
           SpanNames.RAFT_LOG_FLUSH,
+          SpanNames.MESH_VIEW,
           SpanNames.MESH_NODE_PAUSE,
           SpanNames.MESH_LINK_CHANGE,
           SpanNames.CONSUMER_GROUP_STATUS,

@@ -24,6 +24,46 @@ final class StateChangesTest {
     }
   }
 
+  /** Six members send a view every two seconds. */
+  private void views(BiFunction<Integer, Integer, String> view) {
+    for (int id = 1; id <= 6; id++) {
+      int node = id;
+      every(
+          2,
+          second ->
+              script.span(
+                  second,
+                  "kv n%s mesh.node.id=n%<s".formatted(node),
+                  "mesh.view",
+                  ("~group.id=web; " + view.apply(node, (int) second)).replace("~", "mesh.")));
+    }
+  }
+
+  @Test
+  void aSplitIsOneLineForEachSideThatNamesTheLostMembers() {
+    views(
+        (node, second) ->
+            second < 340 || second >= 360
+                ? "~coordinator.id=n1; ~members=[n1,n2,n3,n4,n5,n6]"
+                : node <= 4
+                    ? "~coordinator.id=n1; ~members=[n1,n2,n3,n4]"
+                    : "~coordinator.id=n5; ~members=[n5,n6]");
+
+    assertThat(script.lines())
+        .containsExactlyInAnyOrder(
+            "08:05:40.0 state n5, n6: mesh.view (group.id=web): members 6 → 2 (-n1, -n2, -n3, -n4) → 6 (+n1, +n2, +n3, +n4), coordinator.id n1 → n5 → n1 (until 08:06:00)",
+            "08:05:40.0 state n1, n2, n3, n4: mesh.view (group.id=web): members 6 → 4 (-n5, -n6) → 6 (+n5, +n6) (until 08:06:00)");
+  }
+
+  @Test
+  void aMemberThatAlwaysHadAnotherCoordinatorDiffers() {
+    views((node, second) -> "~coordinator.id=" + (node == 6 ? "n6" : "n1"));
+
+    assertThat(script.lines())
+        .containsExactly(
+            "throughout differs n6: mesh.view (group.id=web): coordinator.id is n6, but n1 on 5 peers");
+  }
+
   @Test
   void aSteadyClusterHasNoChange() {
     raft((id, second) -> "~term=3; ~leader.id=n1; ~commit.index=" + 10 * second);
