@@ -15,6 +15,7 @@ import {rank, severity, symbolsOf} from './symbols.js';
  * @property {string} lane @property {number} from @property {number} [to]
  * @property {Tone} tone @property {string} state its name in the legend
  * @property {string} [glyph] its sign, if that must not depend on the chart's other states
+ * @property {import('./legend.js').Symbol} [symbol] instead of its tone's @property {string} [legend] instead of its state
  * @property {string} href @property {string} [detail] for the tooltip
  * @property {string} [caption] written where it begins or changes
  * @property {string} [shortLane] written instead of a lane's long name
@@ -69,9 +70,7 @@ function layout(all, frame, width, symbolOf) {
   const areAbove = labels.some(label => label.length * CHARACTER > marginOf(width) - 8);
   const pitch = LANE + (areAbove ? LABEL_LINE : 0);
   const {scene, x, left, right} = framed(frame, width, all.length * pitch);
-  // A lane of a Raft server in a group is called "node · group".
-  const names = (/** @type {Finding} */ finding, /** @type {string} */ lane) =>
-    [lane, ...lane.split(' · ')].some(part => finding.subjects.includes(part));
+  const names = (/** @type {Finding} */ finding, /** @type {string} */ lane) => finding.subjects.includes(lane);
   const ofAll = frame.findings.filter(
     finding =>
       (frame.highlighted || finding.about.some(({type}) => type === 'mesh')) &&

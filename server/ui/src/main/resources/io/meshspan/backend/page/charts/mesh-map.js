@@ -79,11 +79,12 @@ export function meshMap(nodes, links, open, route = []) {
   return html`<svg class="map" viewBox="0 0 ${WIDTH} ${HEIGHT}" role="group" aria-label="Map of the nodes">
     ${lines}${nodes.map((node, index) => {
       const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
-      const leads = node.leader && !node.fault && !node.stopped;
-      const role = node.fault.replace(/, .*/, ', …') || (node.stopped ? 'stopped' : leads ? 'leader' : '');
+      const office = node.leader ? 'leader' : node.roles.some(role => /^coordinator\b/.test(role)) ? 'coordinator' : '';
+      const leads = office && !node.fault && !node.stopped;
+      const role = node.fault.replace(/, .*/, ', …') || (node.stopped ? 'stopped' : leads ? office : '');
       const side = y < HEIGHT / 2 - 1 ? -1 : 1;
       return svg`<a href=${nodePath(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped ? 'gone' : ''}">
-      <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? 'L' : ''}</text>
+      <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? office[0].toUpperCase() : ''}</text>
       <text x=${x} y=${y + side * 25}>${labelOf(node.name, locals[index])}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
     })}
   </svg>`;

@@ -33,14 +33,17 @@ export const rank = item => severity(item) + (item.to === undefined ? TONES.leng
 export function symbolsOf(items, colour) {
   /** @type {Map<string, Symbol>} */
   const symbols = new Map();
-  const keyOf = (/** @type {Item} */ item) => `${rank(item)} ${item.state}`;
+  const keyOf = (/** @type {Item} */ item) => `${rank(item)} ${item.legend ?? item.state}`;
   const lanes = (/** @type {Item[]} */ same) => new Set(same.map(item => item.lane)).size;
   const states = [...groups(items, keyOf).values()]
     .sort((a, b) => rank(a[0]) - rank(b[0]) || lanes(b) - lanes(a) || byName(a[0].state, b[0].state))
     .map(([item]) => item);
   /** @type {Set<string | undefined>} */
   const letters = new Set();
-  for (const sameTone of groups(states, rank).values()) {
+  for (const sameTone of groups(
+    states.filter(item => !item.symbol),
+    rank,
+  ).values()) {
     sameTone.forEach((item, index) => {
       const {tone, state} = item;
       const isRound = item.to === undefined;
@@ -54,9 +57,12 @@ export function symbolsOf(items, colour) {
       symbols.set(keyOf(item), {height: 14, alpha: 1, isHollow: false, colour: ofTone, isRound, glyph});
     });
   }
-  const symbolOf = (/** @type {Item} */ item) => /** @type {Symbol} */ (symbols.get(keyOf(item)));
+  const symbolOf = (/** @type {Item} */ item) => item.symbol ?? /** @type {Symbol} */ (symbols.get(keyOf(item)));
   const alike = [...groups(states, item => JSON.stringify(symbolOf(item))).values()];
-  return {symbolOf, entries: alike.map(same => [symbolOf(same[0]), same.map(item => item.state).join(', ')])};
+  return {
+    symbolOf,
+    entries: alike.map(same => [symbolOf(same[0]), same.map(item => item.legend ?? item.state).join(', ')]),
+  };
 }
 
 /** The initials first. @param {string} state */

@@ -1,15 +1,15 @@
 // @ts-check
-// Loads what the overview shows of servers that report their status: clusters with partitions, and who follows whom.
+// Loads what the overview shows of servers that report their status: clusters with partitions, and rings.
 import {html} from 'lit';
 import * as api from '../api.js';
 import {topicOf} from '../model/cluster-graph.js';
 import {isHint} from '../model/incidents.js';
-import {meshesOf, namingAmong} from '../model/meshes.js';
+import {meshesOf} from '../model/meshes.js';
 import {readTopics} from '../model/producers.js';
 import {isOpenAt} from '../model/protocols.js';
 import {isStale, readClusters} from '../model/replication.js';
 import {pathTo} from '../model/route.js';
-import {groups, last, millis, readSpans, readSums} from '../model/sums.js';
+import {millis, readSpans} from '../model/sums.js';
 import {clusterPanels} from './cluster-panel.js';
 
 /** @typedef {import('../model/incidents.js').Finding} Finding */
@@ -43,12 +43,11 @@ const reportsStatus = ({roles, families}, {systems}) =>
  */
 export async function clustersOf({nodes, findings, registry, range}, time, signal) {
   const servers = nodes.filter(node => reportsStatus(node, registry));
-  if (servers.length === 0) return {links: [], undrawn: [], panels: []};
+  if (servers.length === 0) return {undrawn: [], panels: []};
   const heard = servers.map(node => BigInt(node.lastHeardUnixNano)).reduce((a, b) => (a > b ? a : b));
   const recent = (/** @type {bigint} */ nanos) => (heard - nanos > time.start ? {...time, start: heard - nanos} : time);
   const open = findings.filter(finding => isOpenAt(finding, millis(time.end)) && !isHint(finding));
-  const [statuses, replication, {rings}, topics, consumers, writers] = await Promise.all([
-    api.within('sums', {name: 'raft.status', by: ['raft.leader.id', 'raft.role']}, recent(SERVER_NANOS), signal),
+  const [replication, {rings}, topics, consumers, writers] = await Promise.all([
     api.within('replication', {}, recent(SERVER_NANOS), signal),
     api.within('rings', {}, recent(SERVER_NANOS), signal),
     api.within('topics', {}, recent(CLIENT_NANOS), signal).then(readTopics),
@@ -56,11 +55,6 @@ export async function clustersOf({nodes, findings, registry, range}, time, signa
     writersOf(open, recent(SERVER_NANOS), signal),
   ]);
   const clusters = readClusters(replication).filter(cluster => cluster.lastReportUnixNano);
-  const nameOf = namingAmong(meshesOf(nodes));
-  const links = [...groups(readSums(statuses), cell => cell.node).values()]
-    .map(last)
-    .filter(({mesh, by}) => by['raft.leader.id'] && by['raft.role'] !== 'leader' && !meshesOf(clusters).includes(mesh))
-    .map(({node, mesh, by}) => [nameOf(node, mesh), nameOf(by['raft.leader.id'], mesh)]);
   const facts = clusters.map(cluster => {
     const isOwn = (/** @type {{mesh: string}} */ {mesh}) => mesh === cluster.mesh;
     return {
@@ -85,7 +79,7 @@ export async function clustersOf({nodes, findings, registry, range}, time, signa
         <p>${isStale(ring, millis(time.end)) ? 'No data: no node reports any more.' : ring.summary}</p>
       </section>`,
   );
-  return {links, undrawn, panels: [...clusterPanels(facts), ...ringPanels]};
+  return {undrawn, panels: [...clusterPanels(facts), ...ringPanels]};
 }
 
 /**

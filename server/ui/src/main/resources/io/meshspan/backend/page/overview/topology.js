@@ -6,9 +6,11 @@ import {meshMap, withState} from '../charts/mesh-map.js';
 import {isHint} from '../model/incidents.js';
 import {findingsAmong, meshesOf, namingAmong} from '../model/meshes.js';
 import {isOpenAt} from '../model/protocols.js';
+import {pathTo} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
 import {shortTime} from '../model/time.js';
 import {clustersOf} from './clusters.js';
+import {historiesOf, leaderLinks} from './leader-links.js';
 import {nodeTable} from './tables.js';
 
 /** A day would add every pod that a deployment has replaced: thousands in a large installation. */
@@ -25,8 +27,9 @@ export async function loadTopology(range, time, signal) {
     loadNodes(time, signal),
     api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal),
   ]);
-  const [links, clusters] = await Promise.all([
+  const [links, toLeaders, clusters] = await Promise.all([
     linksOf(nodes, messages.series, time, signal),
+    leaderLinks(nodes, messages.series, time, signal),
     clustersOf({nodes, findings, registry, range}, time, signal),
   ]);
   const open = findingsAmong(findings, meshesOf(nodes)).filter(
@@ -36,8 +39,9 @@ export async function loadTopology(range, time, signal) {
     nodes: withState(nodes, open),
     readFrom,
     open,
-    links: [...links, ...clusters.links],
+    links: [...links, ...toLeaders],
     clusters,
+    range,
   };
 }
 
@@ -80,7 +84,7 @@ async function linksOf(nodes, messages, time, signal) {
 }
 
 /** @param {Awaited<ReturnType<typeof loadTopology>>} topology */
-export function nodePanel({nodes, readFrom, open, links, clusters}) {
+export function nodePanel({nodes, readFrom, open, links, clusters, range}) {
   // Beside a cluster's picture, its brokers and clients would look like nodes that have lost their links.
   const linked = new Set([...links.flat(), ...clusters.undrawn]);
   const onRing = clusters.panels.length > 0 ? nodes.filter(node => linked.has(node.name)) : nodes;
@@ -88,5 +92,6 @@ export function nodePanel({nodes, readFrom, open, links, clusters}) {
       ${counted(nodes.length, 'node')}
       ${readFrom === null ? '' : html`<span class="muted small">seen since ${shortTime(readFrom)}</span>`}
     </h2>
-    ${meshMap(onRing, links, open)}${nodeTable(nodes)}`;
+    ${meshMap(onRing, links, open)}${nodeTable(nodes)}
+    ${historiesOf(nodes).map(({path, text}) => html`<p class="small"><a href=${pathTo(path, range)}>${text}</a></p>`)}`;
 }

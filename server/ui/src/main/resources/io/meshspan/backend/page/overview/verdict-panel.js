@@ -19,6 +19,10 @@ const MOST_SERVICES = 12;
 /** The page of a cluster, by its type. @type {Readonly<Record<string, string>>} */
 const PAGES = Object.freeze({brokers: '/brokers', ring: '/protocols/replication', raft: '/protocols/raft'});
 
+/** @param {Item} cluster */
+const pageOf = ({type, figures}) =>
+  PAGES[type] ?? (figures.some(({label}) => label === 'Coordinator') ? '/protocols/mesh' : '/');
+
 /** @param {Item} item */
 function reasonOf({reason, mesh, incidents}) {
   const text = reason.replaceAll(`@${mesh}`, '');
@@ -37,7 +41,7 @@ const clusterCard = cluster =>
   html`<div class="panel card">
     <h2>
       ${verdictBadge(cluster.state)}
-      <a href=${pathTo(PAGES[cluster.type] ?? '/', {mesh: cluster.mesh})}><bdi>${cluster.name}</bdi></a>
+      <a href=${pathTo(pageOf(cluster), {mesh: cluster.mesh})}><bdi>${cluster.name}</bdi></a>
       <span class="reason">${reasonOf(cluster)}</span>
     </h2>
     ${stats(cluster.figures.map(({label, text, abnormal}) => ({label, value: text, tone: abnormal ? 'bad' : ''})))}

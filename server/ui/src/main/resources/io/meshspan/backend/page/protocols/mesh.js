@@ -4,8 +4,9 @@ import {lanes} from '../charts/lanes.js';
 import {meshMap, withState} from '../charts/mesh-map.js';
 import {grid, nodeLink, table, toned, when} from '../charts/tables.js';
 import {isOpenAt, linkName} from '../model/protocols.js';
-import {byName, figure, groups, sum} from '../model/sums.js';
+import {byName, counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {leaderPanels, sideOf} from './leader-lanes.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -29,6 +30,12 @@ export const sources = {
   },
   failures: {q: '{ name = "mesh.message_forward" && status = error }', limit: 30},
   statuses: {name: ['raft.status', 'replication.status', 'replication.ring_status'], shortestStep: 2000},
+  views: {
+    name: ['mesh.view'],
+    by: ['mesh.group.id', 'mesh.coordinator.id', 'mesh.member.id'],
+    value: ['mesh.members'],
+    shortestStep: 2000,
+  },
   pauses: {q: '{ name = "mesh.node_pause" }', limit: 200},
 };
 
@@ -36,10 +43,10 @@ export const sources = {
 const TONES = {down: 'failure', lossy: 'warning', slow: 'warning'};
 
 /**
- * @param {Record<'messages' | 'routes' | 'statuses', Cell[]> & Record<'changes' | 'processes' | 'failures' | 'pauses', Span[]>} data
+ * @param {Record<'messages' | 'routes' | 'statuses' | 'views', Cell[]> & Record<'changes' | 'processes' | 'failures' | 'pauses', Span[]>} data
  * @param {import('./panel-page.js').Selection<typeof parameters>} selection @returns {Panel[]}
  */
-export function panels({messages, changes, processes, routes, failures, statuses, pauses}, {route, pathWith}) {
+export function panels({messages, changes, processes, routes, failures, statuses, views, pauses}, {route, pathWith}) {
   const sent = messages.filter(cell => cell.by['mesh.next_hop.id']);
   const reports = changes.filter(span => span.attributes['mesh.peer.id']);
   const links = [
@@ -62,6 +69,11 @@ export function panels({messages, changes, processes, routes, failures, statuses
           frame,
         ),
     },
+    ...leaderPanels(
+      {title: 'Coordinator and members', source: 'views', shows: ['split-brain']},
+      {key: 'mesh.group.id', cells: views, itemsOf: memberships},
+      pathWith,
+    ),
     {
       title: 'Links',
       shows: ['partition', 'cut', 'drop', 'delay'],
@@ -167,6 +179,24 @@ const activity = cell => ({
   tone: cell.errors > 0 ? 'warning' : 'usual',
   state: cell.errors > 0 ? 'delivery failed' : 'active',
 });
+
+/** @param {import('../model/leaders.js').Report[]} views of one group @returns {Item[]} */
+function memberships(views) {
+  /** @type {Map<string, {leader: string, members: string, caption: string}>} */
+  const previous = new Map();
+  return views.map(view => {
+    const {node, leader, leads} = view;
+    const members = counted(view.values['mesh.members']?.last ?? 0, 'member');
+    /** @type {ReturnType<typeof sideOf>} */
+    const side = leader ? sideOf(view, leads ? 'coordinator' : 'member') : {tone: 'warning', state: 'no coordinator'};
+    const whole = `${leads ? side.state : (side.legend ?? side.state)}, ${members}`;
+    // A short caption leaves room for the next change.
+    const before = previous.get(node);
+    const caption = before?.leader !== leader ? whole : before.members === members ? before.caption : members;
+    previous.set(node, {leader, members, caption});
+    return {...view, ...side, lane: node, detail: leader && !leads ? whole : members, caption};
+  });
+}
 
 /** @param {Span} span @returns {Item} */
 const lifecycle = ({node, name, at, nanos, href}) =>

@@ -3,6 +3,7 @@
 import {nodeLink, table, when} from '../charts/tables.js';
 import {counted, figure, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {sideOf} from './leader-lanes.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -25,37 +26,31 @@ export function dialectOf(protocols, systems) {
   return known || {displayName: '', term: 'term'};
 }
 
-/**
- * @param {Cell[]} statuses @param {(node: string, group: string | undefined) => string} server
- * @param {System[]} systems @returns {Item[]}
- */
-export function reportedRoles(statuses, server, systems) {
-  const stepOf = (/** @type {Cell} */ cell) => `${cell.from} ${cell.by['raft.group.id']}`;
-  const led = new Set(statuses.filter(cell => cell.by['raft.leader.id']).map(stepOf));
+/** @param {import('../model/leaders.js').Report[]} statuses of one group @param {System[]} systems @returns {Item[]} */
+export function reportedRoles(statuses, systems) {
+  const led = new Set(statuses.filter(cell => cell.leader).map(cell => cell.from));
   return statuses.map(cell => {
-    const {'raft.role': role, 'raft.leader.id': leader, 'raft.protocol': protocol} = cell.by;
-    const term = `${dialectOf([protocol], systems).term} ${figure(cell.values['raft.term']?.last)}`;
-    const item = {...cell, lane: server(cell.node, cell.by['raft.group.id'])};
-    const waited = cell.values['raft.commit.wait_time']?.max;
-    if (role === 'leader')
-      return waited
-        ? {
-            ...item,
-            tone: 'warning',
-            state: 'leader, commits stalled',
-            detail: `${term}, for ${duration(waited * 1e9)}`,
-          }
-        : {...item, tone: 'strong', state: 'leader', detail: term, caption: term};
-    if (leader)
+    const {leader, leads, by, values} = cell;
+    const role = by['raft.role'];
+    const term = `${dialectOf([by['raft.protocol']], systems).term} ${figure(values['raft.term']?.last)}`;
+    const voters = values['raft.voters'] ? `, ${counted(values['raft.voters'].last, 'voter')}` : '';
+    const item = {...cell, lane: cell.node};
+    const waited = values['raft.commit.wait_time']?.max;
+    if (leads && waited)
       return {
         ...item,
-        tone: 'usual',
-        state: role,
-        detail: `${term}, led by ${leader}`,
-        caption: role === 'observer' ? role : '',
+        tone: 'warning',
+        state: 'leader, commits stalled',
+        detail: `${term}, for ${duration(waited * 1e9)}`,
       };
-    return led.has(stepOf(cell))
-      ? {...item, tone: 'warning', state: 'lost its leader', detail: `${role}, ${term}`}
+    if (leader) {
+      const side = sideOf(cell, role);
+      return leads
+        ? {...item, ...side, detail: term + voters, caption: `leader, ${term}${voters}`}
+        : {...item, ...side, detail: `${term}, led by ${leader}${voters}`, caption: side.legend};
+    }
+    return led.has(cell.from)
+      ? {...item, tone: 'warning', state: 'lost its leader', detail: `${role}, ${term}`, caption: 'no leader'}
       : {...item, tone: 'failure', state: 'no leader', detail: `${role}, ${term}`, caption: 'no leader'};
   });
 }
@@ -105,9 +100,9 @@ function described({name, attributes}) {
   return `caught up${leader ? ` with ${leader}` : ''}${mode ? ` by ${mode}` : ''}`;
 }
 
-/** @param {Span} span @param {string} lane @returns {Item} */
-export const recovery = (span, lane) => ({
-  lane,
+/** @param {Span} span @returns {Item} */
+export const recovery = span => ({
+  lane: span.node,
   from: span.at,
   href: span.href,
   ...(span.name === 'raft.session_expiry'

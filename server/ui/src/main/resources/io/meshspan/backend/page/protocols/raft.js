@@ -4,6 +4,7 @@ import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
 import {byName, counted, figure, groups, last, mean, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {leaderPanels} from './leader-lanes.js';
 import {dialectOf, recovery, recoveryTable, reportedLag, reportedRoles} from './raft-status.js';
 
 /**
@@ -14,18 +15,20 @@ import {dialectOf, recovery, recoveryTable, reportedLag, reportedRoles} from './
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
+const GROUP = 'raft.group.id';
+
 export const sources = {
   log: {
     name: ['raft.commit', 'raft.log_replicate'],
-    by: ['raft.role', 'raft.group.id', 'raft.follower.id', 'raft.replication.outcome', 'raft.protocol'],
+    by: ['raft.role', GROUP, 'raft.follower.id', 'raft.replication.outcome', 'raft.protocol'],
     value: ['raft.term', 'raft.commit.index', 'raft.log.flush_time'],
   },
-  preVotes: {name: ['raft.pre_vote'], by: ['raft.group.id', 'raft.pre_vote.outcome']},
+  preVotes: {name: ['raft.pre_vote'], by: [GROUP, 'raft.pre_vote.outcome']},
   elections: {q: '{ name = "raft.leader_election" }', limit: 100},
   statuses: {
     name: ['raft.status'],
-    by: ['raft.role', 'raft.group.id', 'raft.leader.id', 'raft.protocol'],
-    value: ['raft.term', 'raft.commit.index', 'raft.commit.wait_time'],
+    by: ['raft.role', GROUP, 'raft.leader.id', 'raft.protocol', 'mesh.member.id'],
+    value: ['raft.term', 'raft.commit.index', 'raft.commit.wait_time', 'raft.voters'],
     shortestStep: 2000,
   },
   flushes: {name: ['raft.log_flush']},
@@ -50,63 +53,66 @@ export function selectionOf({about}) {
 
 /**
  * @param {Record<'log' | 'preVotes' | 'statuses' | 'flushes', Cell[]> & Record<'elections' | 'recoveries', Span[]>} data
- * @param {{registry: import('../model/registry.js').Registry}} context
+ * @param {import('./panel-page.js').Selection} selection
  * @returns {Panel[]}
  */
-export function panels({log, preVotes, elections, statuses, flushes, recoveries}, {registry: {systems}}) {
+export function panels({log, preVotes, elections, statuses, flushes, recoveries}, {registry: {systems}, pathWith}) {
   const commits = named(log, 'raft.commit');
   const dialect = dialectOf(
     [...statuses, ...log].map(cell => cell.by['raft.protocol']),
     systems,
   );
-  // A status says more than the spans of the log, which such servers record only for probes.
-  const reporting = new Set(statuses.map(cell => cell.by['raft.protocol']).filter(Boolean));
-  const isUnreported = (/** @type {Cell} */ cell) => !reporting.has(cell.by['raft.protocol']);
-  const restarting = [...reporting].map(each => dialectOf([each], systems)).find(each => each.indexRestartsEachTerm);
-  const source = reporting.size > 0 ? 'statuses' : 'log';
-  const hasGroups =
-    new Set(
-      [
-        ...[...log, ...preVotes, ...statuses].map(cell => cell.by['raft.group.id']),
-        ...elections.map(span => span.attributes['raft.group.id']),
-      ].filter(Boolean),
-    ).size > 1;
+  const restarting = statuses
+    .map(cell => dialectOf([cell.by['raft.protocol']], systems))
+    .find(each => each.indexRestartsEachTerm);
+  const source = statuses.length > 0 ? 'statuses' : 'log';
+  const ids = new Set(
+    [
+      ...[...log, ...preVotes, ...statuses].map(cell => cell.by[GROUP]),
+      ...elections.map(span => span.attributes[GROUP]),
+    ].filter(Boolean),
+  );
+  const hasGroups = ids.size > 1;
+  // A span without a group belongs to the only one.
+  const only = statuses[0] ? (statuses[0].by[GROUP] ?? '') : '';
+  const inGroup = (/** @type {Item} */ item, /** @type {Record<string, any>} */ attributes) => ({
+    ...item,
+    group: hasGroups ? String(attributes[GROUP] ?? '') : only,
+  });
   const server = (/** @type {string} */ node, /** @type {string | undefined} */ group) =>
     hasGroups && group ? `${node} · ${group}` : node;
-  const indexes = commits.filter(isUnreported).map(cell => ({
+  const withIndex = statuses.filter(cell => cell.values['raft.commit.index']);
+  const indexes = commits.filter(unreportedBy(withIndex)).map(cell => ({
     ...cell,
-    series: server(cell.node, cell.by['raft.group.id']),
+    series: server(cell.node, cell.by[GROUP]),
     value: cell.values['raft.commit.index']?.max,
   }));
-  const reported = statuses
-    .filter(cell => !isUnreported(cell))
-    .map(cell => ({
-      ...cell,
-      series: server(cell.node, cell.by['raft.group.id']),
-      value: cell.values['raft.commit.index']?.last,
-    }));
+  const reported = withIndex.map(cell => ({
+    ...cell,
+    series: server(cell.node, cell.by[GROUP]),
+    value: cell.values['raft.commit.index']?.last,
+  }));
   return [
-    {
-      title: `Roles and ${dialect.term}s${dialect.displayName && ` (${dialect.displayName})`}`,
-      source,
-      draw: (frame, title) =>
-        lanes(
-          title,
-          [
-            ...reportedRoles(statuses, server, systems),
-            ...log
-              .filter(isUnreported)
-              .filter(cell => !hasGroups || cell.name === 'raft.commit' || cell.by['raft.group.id'])
-              .map(cell => role(cell, server(cell.node, cell.by['raft.group.id']))),
-            ...preVotes
-              .filter(cell => cell.by['raft.pre_vote.outcome'] in TONES)
-              .map(cell => preVote(cell, server(cell.node, cell.by['raft.group.id']))),
-            ...elections.map(span => candidacy(span, server(span.node, span.attributes['raft.group.id']), systems)),
-            ...recoveries.map(span => recovery(span, server(span.node, span.attributes['raft.group.id']))),
-          ],
-          frame,
-        ),
-    },
+    ...leaderPanels(
+      {title: `Roles and ${dialect.term}s${dialect.displayName && ` (${dialect.displayName})`}`, source},
+      {
+        key: GROUP,
+        cells: statuses,
+        itemsOf: reports => reportedRoles(reports, systems),
+        others: [
+          ...log
+            .filter(unreportedBy(statuses))
+            .filter(cell => !hasGroups || cell.name === 'raft.commit' || cell.by[GROUP])
+            .map(cell => inGroup(role(cell), cell.by)),
+          ...preVotes
+            .filter(cell => cell.by['raft.pre_vote.outcome'] in TONES)
+            .map(cell => inGroup(preVote(cell), cell.by)),
+          ...elections.map(span => inGroup(candidacy(span, systems), span.attributes)),
+          ...recoveries.map(span => inGroup(recovery(span), span.attributes)),
+        ],
+      },
+      pathWith,
+    ),
     {
       title: 'Log write latency',
       shows: ['slow-follower', 'slow-disk'],
@@ -173,6 +179,16 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
 }
 
 /**
+ * A status says more than the spans of its server's log. Servers with a protocol record those only for probes.
+ * @param {Cell[]} statuses @returns {(cell: Cell) => boolean}
+ */
+function unreportedBy(statuses) {
+  const senderOf = (/** @type {Cell} */ {by, node}) => by['raft.protocol'] ?? `node ${node}`;
+  const reporting = new Set(statuses.map(senderOf));
+  return cell => !reporting.has(senderOf(cell));
+}
+
+/**
  * One point for each server and step, though it has several groups and measures.
  * @param {Array<Cell & {series: string, value: number}>} points
  */
@@ -184,13 +200,13 @@ const slowest = points =>
     ).values(),
   ].map(same => same.reduce((a, b) => (b.value > a.value ? b : a)));
 
-/** Only a leader replicates to others. @param {Cell} cell @param {string} lane @returns {Item} */
-function role(cell, lane) {
+/** Only a leader replicates to others. @param {Cell} cell @returns {Item} */
+function role(cell) {
   const leads = cell.by['raft.role'] === 'leader' || cell.kind === 'CLIENT';
   const term = cell.values['raft.term'] ? `term ${cell.values['raft.term'].last}` : '';
   return {
     ...cell,
-    lane,
+    lane: cell.node,
     tone: leads ? 'strong' : 'usual',
     state: leads ? 'leader' : 'follower',
     detail: term,
@@ -198,17 +214,23 @@ function role(cell, lane) {
   };
 }
 
-/** A group without a majority has failed pre-votes and no elections. @param {Cell} cell @param {string} lane @returns {Item} */
-function preVote(cell, lane) {
+/** A group without a majority has failed pre-votes and no elections. @param {Cell} cell @returns {Item} */
+function preVote(cell) {
   const outcome = cell.by['raft.pre_vote.outcome'];
-  return {...cell, lane, tone: TONES[outcome], state: `pre-vote ${outcome}`, detail: counted(cell.count, 'attempt')};
+  return {
+    ...cell,
+    lane: cell.node,
+    tone: TONES[outcome],
+    state: `pre-vote ${outcome}`,
+    detail: counted(cell.count, 'attempt'),
+  };
 }
 
-/** @param {Span} span @param {string} lane @param {import('../model/registry.js').System[]} systems @returns {Item} */
-function candidacy({at, href, attributes}, lane, systems) {
+/** @param {Span} span @param {import('../model/registry.js').System[]} systems @returns {Item} */
+function candidacy({node, at, href, attributes}, systems) {
   const outcome = String(attributes['raft.election.outcome'] ?? 'held');
   return {
-    lane,
+    lane: node,
     from: at,
     href,
     tone: TONES[outcome] ?? 'usual',
@@ -259,7 +281,7 @@ function lag(indexes) {
   return [
     ...groups(
       indexes.filter(cell => cell.value !== undefined),
-      cell => cell.by['raft.group.id'],
+      cell => cell.by[GROUP],
     ).values(),
   ].flatMap(ofGroup => {
     /** @type {Map<string, typeof indexes[number]>} */
