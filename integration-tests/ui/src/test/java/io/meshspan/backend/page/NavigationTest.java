@@ -45,11 +45,11 @@ class NavigationTest {
 
   @Test
   void onlyWhatHasDataInTheTimeRangeIsOffered() {
-    person.sees("Overview Incidents Brokers Topics Consumers Services Traces Protocols Ingest");
+    person.sees("Overview Incidents Changes Brokers Topics Consumers Services Traces Protocols Ingest");
 
     person.types("input[name=time]", "2020-01-01");
 
-    person.sees("Overview Incidents Traces Ingest");
+    person.sees("Overview Incidents Changes Traces Ingest");
   }
 
   @ParameterizedTest
