@@ -135,7 +135,9 @@ function spaced(captions, right) {
   /** @type {T[]} */
   const kept = [];
   const length = (/** @type {T} */ caption) => (caption.isBold ? 7.2 : 6.4) * caption.text.length + 6;
-  for (const each of captions.map(caption => ({...caption, x: Math.min(caption.x, right - length(caption))}))) {
+  // Far left of its place, a caption would describe an earlier state.
+  const near = captions.filter(caption => caption.isBold || caption.x + length(caption) < right + 60);
+  for (const each of near.map(caption => ({...caption, x: Math.min(caption.x, right - length(caption))}))) {
     const overlaps = (/** @type {T} */ other) => each.x < other.x + length(other) && other.x < each.x + length(each);
     const finding = kept.find(overlaps);
     if (finding?.isBold && !each.isBold) each.x = finding.x + length(finding);

@@ -19,9 +19,9 @@ const MOST_SERVICES = 12;
 /** The page of a cluster, by its type. @type {Readonly<Record<string, string>>} */
 const PAGES = Object.freeze({brokers: '/brokers', ring: '/protocols/replication', raft: '/protocols/raft'});
 
-/** @param {Item} cluster */
+/** Other nodes have a page if they have a coordinator. @param {Item} cluster */
 const pageOf = ({type, figures}) =>
-  PAGES[type] ?? (figures.some(({label}) => label === 'Coordinator') ? '/protocols/mesh' : '/');
+  PAGES[type] ?? (figures.some(({name}) => name === 'leader' || name === 'coordinator') ? '/protocols/mesh' : '/');
 
 /** @param {Item} item */
 function reasonOf({reason, mesh, incidents}) {
