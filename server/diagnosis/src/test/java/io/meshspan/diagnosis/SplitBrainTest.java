@@ -52,6 +52,16 @@ final class SplitBrainTest {
   }
 
   @Test
+  void namedMembersAreOneClusterThoughEachHasItsOwnService() {
+    for (String node : new String[] {"a", "b", "c"}) {
+      group.scene.describe(node, "service.name", "peer-" + node, "mesh.node.id", node);
+    }
+    group.view(0, 30, "abc");
+
+    assertThat(group.figures()).containsExactly("3/3", "a");
+  }
+
+  @Test
   void aSplitStaysOneCertainFindingAcrossARestartOfTheBackend() {
     splitAt60Until(300);
 

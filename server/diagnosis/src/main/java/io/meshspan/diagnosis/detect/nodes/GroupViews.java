@@ -21,8 +21,6 @@ import io.meshspan.diagnosis.vitals.Figure.Name;
 import io.meshspan.diagnosis.vitals.Vitals;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
-import io.meshspan.store.node.MeshId;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +42,6 @@ public final class GroupViews implements Rule {
   private final BoundedMap<Key, ReceivedSpan> views;
 
   private record Key(Node node, String group) {}
-
-  private record Service(MeshId mesh, String name) {}
 
   public GroupViews(Nodes nodes, Consumer<Takeover> onTakeover, Runnable onDropped) {
     this.nodes = nodes;
@@ -110,20 +106,16 @@ public final class GroupViews implements Rule {
         && view.names(MESH_MEMBERS).size() >= lost.names(MESH_MEMBERS).size();
   }
 
-  /** One reading for each service: that of its group with the most coordinators or members. */
+  /** One reading for each group. Those with the most coordinators or members come first. */
   public Stream<ClusterReading> readings(long now) {
     return views.values().stream()
         .sorted(Comparator.comparingInt(each -> each.node().number()))
-        .collect(
-            Collectors.groupingBy(it -> new Service(it.node().mesh(), it.node().service().name())))
+        .collect(Collectors.groupingBy(it -> List.of(it.node().clusterKey(), groupOf(it))))
         .values()
         .stream()
-        .map(
-            ofService ->
-                Collections.max(
-                    ofService.stream().collect(Collectors.groupingBy(GroupViews::groupOf)).values(),
-                    Comparator.<List<ReceivedSpan>>comparingInt(it -> sidesOf(it, now).size())
-                        .thenComparingInt(List::size)))
+        .sorted(
+            Comparator.<List<ReceivedSpan>>comparingInt(it -> -sidesOf(it, now).size())
+                .thenComparingInt(it -> -it.size()))
         .map(group -> read(group, now));
   }
 

@@ -135,6 +135,11 @@ final class Quorum {
     return subjects.size() > 1 ? Sentence.GROUP.with(id) : Sentence.THE_ONLY_GROUP.with();
   }
 
+  /** Equal for groups that may share their servers. It must have a member. */
+  List<Object> clusterKey() {
+    return List.of(protocol, members.keySet().iterator().next().clusterKey());
+  }
+
   boolean hasFinding() {
     return hasFinding;
   }

@@ -130,11 +130,12 @@ public final class Quorums {
     bursts.values().removeIf(burst -> now - burst.first().at() > BURST_WINDOW);
   }
 
-  /** One reading for the groups of each service. */
+  /** One reading for the groups of each cluster. */
   Stream<ClusterReading> readings(long now) {
     return groups.values().stream()
-        .map(each -> each.read(now))
-        .collect(Collectors.groupingBy(each -> each.nodes().get(0).service()))
+        .collect(
+            Collectors.groupingBy(
+                Quorum::clusterKey, Collectors.mapping(it -> it.read(now), Collectors.toList())))
         .values()
         .stream()
         .map(QuorumFigures::ofGroups);

@@ -154,6 +154,13 @@ public final class Node {
     name = newName;
   }
 
+  /**
+   * Equal for nodes that may be one cluster. Named members may each have a service of their own.
+   */
+  public List<Object> clusterKey() {
+    return List.of(mesh, isNamed() ? "" : service.name());
+  }
+
   public MeshId mesh() {
     return mesh;
   }
