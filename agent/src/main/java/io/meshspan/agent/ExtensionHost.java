@@ -40,6 +40,7 @@ final class ExtensionHost implements EvidenceHost {
       new EvidenceChannel(Meshspan.of(unsampled), Attributes.empty(), false);
   private final long startedAt = System.nanoTime();
   private volatile boolean hasFailed;
+  private volatile boolean hasDeclaredSpan;
   private boolean isPrepared;
 
   ExtensionHost(OpenTelemetrySdk sdk, ConfigProperties settings) {
@@ -82,6 +83,11 @@ final class ExtensionHost implements EvidenceHost {
   }
 
   @Override
+  public void onDeclaredSpan() {
+    hasDeclaredSpan = true;
+  }
+
+  @Override
   public int statusSeconds() {
     return isNode() ? STATUS_SECONDS : 0;
   }
@@ -89,7 +95,7 @@ final class ExtensionHost implements EvidenceHost {
   /** A short run that ends in order sends neither a status nor its exit. */
   @Override
   public boolean isNode() {
-    return hasFailed || System.nanoTime() - startedAt >= ReportPeriods.nanos(STATUS_SECONDS);
+    return hasFailed || hasDeclaredSpan || System.nanoTime() - startedAt >= ReportPeriods.nanos(STATUS_SECONDS);
   }
 
   /** Loads the code of a flush. That of the whole SDK would hasten tail sampling. */

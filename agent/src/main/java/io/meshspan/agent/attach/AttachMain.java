@@ -13,7 +13,7 @@ public final class AttachMain {
       """
       Usage: java -jar meshspan-agent.jar PID [endpoint=URL] [token-file=PATH] [SETTING=VALUE ...]
              java -jar meshspan-agent.jar PID detach
-             java -jar meshspan-agent.jar check-profile FILE...
+             java -jar meshspan-agent.jar check-profile [--class-path PATH] FILE...
       Adds Meshspan's agent to a running server, removes it, or checks profiles for mistakes.
       To start a program with it: java -javaagent:meshspan-agent.jar=endpoint=URL ...""";
 
@@ -27,7 +27,7 @@ public final class AttachMain {
     }
     List<String> rest = List.of(arguments).subList(Math.min(1, arguments.length), arguments.length);
     if (!rest.isEmpty() && arguments[0].equals("check-profile")) {
-      System.exit(ProfileCheck.run(rest) ? 0 : 1);
+      System.exit(ProfileCheck.run(rest));
     }
     boolean isDetach = rest.equals(List.of(MeshspanAgent.DETACH));
     if (arguments.length == 0

@@ -9,6 +9,8 @@ import io.meshspan.agent.evidence.guard.ClassFiles;
 import io.meshspan.agent.evidence.guard.ExceptionCopies;
 import io.meshspan.agent.evidence.guard.GuardedCalls;
 import io.meshspan.agent.evidence.guard.ThreadUsage;
+import io.meshspan.agent.evidence.hook.DeclaredHooks;
+import io.meshspan.agent.evidence.hook.HookHost;
 import io.meshspan.agent.evidence.log.LogSource;
 import io.meshspan.agent.evidence.plain.JdkInternals;
 import io.meshspan.agent.evidence.profile.Profiles;
@@ -20,6 +22,8 @@ import io.meshspan.agent.evidence.text.KnownNames;
 import io.meshspan.agent.evidence.text.PhraseFilter;
 import io.meshspan.agent.evidence.text.WholeText;
 import io.meshspan.agent.evidence.thread.ThreadSource;
+import io.meshspan.api.Meshspan;
+import io.meshspan.api.runtime.RuntimeAttributes;
 import io.meshspan.api.runtime.StatusSpan;
 import io.meshspan.sdk.threads.DaemonThreads;
 import java.lang.instrument.Instrumentation;
@@ -29,8 +33,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Creates the sources of evidence, polls them on its own thread, and sends their reports. */
@@ -42,6 +48,7 @@ public final class Evidence {
   private static final String TCP = "meshspan.evidence.tcp";
   private static final String EXIT = "meshspan.evidence.exit";
   private static final String SETTINGS = "meshspan.evidence.settings";
+  private static final String HOOKS = "meshspan.evidence.hooks";
   private static final String TEXT = "meshspan.evidence.text";
   private static final long SECOND = 1_000_000_000;
   private static final int HEARTBEAT_SECONDS = 5;
@@ -64,6 +71,7 @@ public final class Evidence {
   private final List<EvidenceSource> sources = new ArrayList<>();
   private final ReportQueue reports = new ReportQueue();
   private final Set<Object> failed = new HashSet<>();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
   private final Thread thread = DaemonThreads.create("meshspan-evidence", this::run);
   private final TextFilter filter;
   private final CallBudget budget = new CallBudget(new ThreadUsage(), this::inform);
@@ -104,7 +112,7 @@ public final class Evidence {
     if (isOn(host, COUNTERS) && ModuleLayer.boot().findModule("java.management").isPresent()) {
       CounterSource counters =
           new CounterSource(
-              () -> Profiles.load(host.setting(Profiles.SETTING), line -> host.warn(line, null)),
+              () -> Profiles.load(host.setting(Profiles.SETTING), this::warnOfProfile),
               names,
               filter,
               isOn(host, SETTINGS),
@@ -121,6 +129,20 @@ public final class Evidence {
     if (isOn(host, TCP)) {
       sources.add(tcp);
     }
+    if (isOn(host, HOOKS)) {
+      String own = host.setting(Profiles.SETTING);
+      sources.add(
+          new DeclaredHooks(
+              own.isBlank() ? List.of() : Profiles.hooksIn(own, this::warnOfProfile),
+              new HookAccess()));
+    }
+  }
+
+  /** Counters and hooks read the same files. */
+  private void warnOfProfile(String line) {
+    if (warned.add(line)) {
+      host.warn(line, null);
+    }
   }
 
   /** A short run never sends them. */
@@ -136,7 +158,8 @@ public final class Evidence {
 
   /** Installs the taps, and starts the thread. Empty if evidence is off, or has failed to start. */
   public static Optional<Evidence> start(Instrumentation instrumentation, EvidenceHost host) {
-    // TCP is not listed, so that settings which turned everything off before it existed still do.
+    // TCP and hooks are not listed, so that settings which turned everything off without them still
+    // do.
     if (host.setting("otel.sdk.disabled").equalsIgnoreCase("true")
         || Stream.of(LOGS, THREADS, EXIT, RESOURCES, COUNTERS, SETTINGS)
             .noneMatch(each -> isOn(host, each))) {
@@ -333,6 +356,33 @@ public final class Evidence {
     @Override
     public void add(EvidenceReport report) {
       reports.add(report);
+    }
+  }
+
+  private final class HookAccess implements HookHost {
+    @Override
+    public void send(Consumer<Meshspan> span) {
+      host.onDeclaredSpan();
+      synchronized (sending) {
+        if (openChannel != null
+            && openChannel.process().get(RuntimeAttributes.RUNTIME_NODE_PENDING) == null
+            && !hasEnded()
+            && !isShuttingDown()) {
+          span.accept(openChannel.meshspan());
+        }
+      }
+    }
+
+    @Override
+    public void open(Class<?> type) {
+      JdkInternals.open(instrumentation, type, type.getPackageName());
+    }
+
+    @Override
+    public void warn(String line) {
+      if (warned.add(line)) {
+        DaemonThreads.create("meshspan-notice", () -> host.warn(line, null)).start();
+      }
     }
   }
 

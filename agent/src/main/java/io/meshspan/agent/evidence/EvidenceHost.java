@@ -31,6 +31,9 @@ public interface EvidenceHost extends ExitHost {
   /** Where reports go now; empty while they must wait. May start an SDK. Called once a second. */
   Optional<EvidenceChannel> channel(Urgency urgency);
 
+  /** Tells that a declared hook has a span, so the process is a server. Must not block. */
+  default void onDeclaredSpan() {}
+
   /** Shows the listener what all of its SDKs export. */
   default void onExport(Consumer<List<SpanData>> listener) {}
 

@@ -9,6 +9,17 @@ import java.util.function.BiConsumer;
  * @param parameters the start of the method's descriptor, such as {@code (I)}
  * @param listener receives {@code this} (null in a static method), and the argument; several
  *     arguments as an array. What it throws is suppressed.
+ * @param tapsReturn whether the listener also receives two nulls when the method returns normally
  */
 public record MethodTap(
-    String className, String method, String parameters, BiConsumer<Object, Object> listener) {}
+    String className,
+    String method,
+    String parameters,
+    BiConsumer<Object, Object> listener,
+    boolean tapsReturn) {
+  /** A tap of only the entry. */
+  public MethodTap(
+      String className, String method, String parameters, BiConsumer<Object, Object> listener) {
+    this(className, method, parameters, listener, false);
+  }
+}

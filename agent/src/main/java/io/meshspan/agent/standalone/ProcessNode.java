@@ -40,11 +40,12 @@ final class ProcessNode implements EvidenceHost {
   private final LibraryIndex index;
   private final Instrumentation instrumentation;
   private final InstanceSlot slot = new InstanceSlot(Path.of(System.getProperty("java.io.tmpdir")));
-  private final Set<String> profileMistakes = ConcurrentHashMap.newKeySet();
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final StandbyConnection standby = new StandbyConnection();
   private Program program; // null until it is needed
   private volatile ListeningPorts ports; // the same
   private volatile boolean hasExtension;
+  private volatile boolean hasDeclaredSpan;
   private volatile Optional<Program> profiled = Optional.empty();
   private boolean hasReadProfiles;
   private boolean isPrepared;
@@ -116,7 +117,10 @@ final class ProcessNode implements EvidenceHost {
     }
   }
 
-  /** A server opens its ports one after another, and the lowest one names it. */
+  /**
+   * A server opens its ports one after another, and the lowest one names it. A member of a cluster
+   * may have none, if it uses UDP.
+   */
   private boolean hasSettledPorts() {
     ListeningPorts before = ports;
     try {
@@ -124,7 +128,7 @@ final class ProcessNode implements EvidenceHost {
     } catch (SecurityException e) {
       ports = new ListeningPorts(false, Optional.empty());
     }
-    return ports.isListening() && ports.equals(before);
+    return (ports.isListening() || hasDeclaredSpan) && ports.equals(before);
   }
 
   private boolean isOnlyAgent() {
@@ -159,6 +163,7 @@ final class ProcessNode implements EvidenceHost {
       process.put(RuntimeAttributes.RUNTIME_PROCESS_KIND, ProcessKind.TOOL.wireValue());
     } else if (program().isServer()
         || profiled.isPresent()
+        || hasDeclaredSpan
         || awaited.isPresent()
         || (ports != null && ports.isListening())) {
       process.put(RuntimeAttributes.RUNTIME_PROCESS_KIND, ProcessKind.SERVER.wireValue());
@@ -168,6 +173,11 @@ final class ProcessNode implements EvidenceHost {
       process.put(RuntimeAttributes.RUNTIME_NODE_EXPECTED, expected.isEmpty() ? null : expected);
     }
     return process.build();
+  }
+
+  @Override
+  public void onDeclaredSpan() {
+    hasDeclaredSpan = true;
   }
 
   @Override
@@ -297,7 +307,7 @@ final class ProcessNode implements EvidenceHost {
 
   @Override
   public void warn(String message, Throwable failure) {
-    if (!profileMistakes.contains(message)) { // the counters read the profiles again
+    if (failure != null || warnings.add(message)) { // counters and hooks read the profiles too
       host.warn(message, failure);
     }
   }
@@ -305,6 +315,5 @@ final class ProcessNode implements EvidenceHost {
   /** Does not wait for the counters: with a mistake, the process may never become a node. */
   private void warnOfProfile(String mistake) {
     warn(mistake, null);
-    profileMistakes.add(mistake);
   }
 }

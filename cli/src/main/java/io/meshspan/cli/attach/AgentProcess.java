@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -21,9 +22,12 @@ public final class AgentProcess {
     return run(String.valueOf(pid), arguments);
   }
 
-  /** Prints the mistakes in these profiles. Returns the exit code. */
-  public static int checkProfiles(List<String> files) throws InterruptedException {
-    return run("check-profile", files);
+  /** Prints the mistakes in these profiles, also against a class path. Returns the exit code. */
+  public static int checkProfiles(List<String> files, Optional<String> classPath)
+      throws InterruptedException {
+    List<String> arguments = new ArrayList<>(files);
+    classPath.ifPresent(path -> arguments.addAll(List.of("--class-path", path)));
+    return run("check-profile", arguments);
   }
 
   private static int run(String first, List<String> arguments) throws InterruptedException {

@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
       "  meshspan check https://backend:4317 --token-file token --ca-cert ca.pem",
       "  meshspan check udp://localhost:6831 --query http://localhost:16686",
       "  meshspan check --profile shop.yaml",
+      "  meshspan check --profile raft.yaml --class-path lib",
       "  meshspan check --families families --diagnosis-settings diagnosis.yaml"
     })
 public final class CheckCommand implements Callable<Integer> {
@@ -95,6 +96,14 @@ public final class CheckCommand implements Callable<Integer> {
               + " the exit code is then 1. Can be repeated.")
   private List<String> profiles = new ArrayList<>();
 
+  @Option(
+      names = "--class-path",
+      paramLabel = "PATH",
+      description =
+          "With --profile, tries the hooks' paths on these jars and folders. A folder includes the"
+              + " jars below it.")
+  private String classPath;
+
   @Mixin private FamiliesOption families;
   @Mixin private SettingsOption settings;
   @Mixin private RemoteOptions remote;
@@ -105,6 +114,9 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (!profiles.isEmpty()) {
       return checkProfiles();
+    }
+    if (classPath != null) {
+      throw invalid("--class-path needs --profile FILE");
     }
     if (families.isSet() || settings.isSet()) {
       return checkRules();
@@ -132,10 +144,10 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int checkProfiles() throws InterruptedException {
-    if (Set.copyOf(spec.commandLine().getParseResult().matchedArgs()).size() > 1) {
-      throw invalid("--profile takes no ENDPOINT and no other option; repeat it for each file");
+    if (Set.copyOf(spec.commandLine().getParseResult().matchedArgs()).size() > (classPath == null ? 1 : 2)) {
+      throw invalid("--profile takes no ENDPOINT and no other option except --class-path; repeat it for each file");
     }
-    return AgentProcess.checkProfiles(profiles);
+    return AgentProcess.checkProfiles(profiles, Optional.ofNullable(classPath));
   }
 
   private int checkRules() {

@@ -30,7 +30,8 @@ public final class JdkInternals {
         "javax.management.modelmbean");
   }
 
-  private static void open(Instrumentation instrumentation, Class<?> member, String... packages) {
+  /** Opens packages of a class's module in the same way. */
+  public static void open(Instrumentation instrumentation, Class<?> member, String... packages) {
     Map<String, Set<Module>> opens = new HashMap<>();
     for (String each : packages) {
       if (member.getModule().getPackages().contains(each)) {

@@ -17,4 +17,5 @@ public record Profile(
     List<MBeanPattern> mbeans,
     Set<String> labels,
     List<MBeanPattern> ignored,
-    List<CounterSpec> counters) {}
+    List<CounterSpec> counters,
+    List<HookSpec> hooks) {}

@@ -40,7 +40,7 @@ record ProfileReader(String file, Consumer<String> warnings) {
   }
 
   private Profile profile(YamlValue agent) {
-    agent.requireKeys("service, main_classes, mbeans, labels, ignored, counters");
+    agent.requireKeys("service, main_classes, mbeans, labels, ignored, counters, hooks");
     YamlValue name = agent.get("service");
     List<String> mains = agent.get("main_classes").list(YamlValue::text);
     if (name.isPresent() && mains.isEmpty()) {
@@ -56,7 +56,8 @@ record ProfileReader(String file, Consumer<String> warnings) {
         agent.get("mbeans").list(ProfileReader::pattern),
         Set.copyOf(agent.get("labels").list(YamlValue::text)),
         agent.get("ignored").list(ProfileReader::pattern),
-        agent.get("counters").list(ProfileReader::counter));
+        agent.get("counters").list(ProfileReader::counter),
+        agent.get("hooks").list(entry -> HookSpecReader.read(file, entry)));
   }
 
   private static MBeanPattern pattern(YamlValue value) {

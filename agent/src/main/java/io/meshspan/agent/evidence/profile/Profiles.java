@@ -55,11 +55,33 @@ public final class Profiles {
   }
 
   /**
+   * The hooks in these comma-separated files. The start may call it, since it parses only a file
+   * that has some.
+   */
+  public static List<HookSpec> hooksIn(String files, Consumer<String> warnings) {
+    List<HookSpec> hooks = new ArrayList<>();
+    for (String name : files.split(",", 0)) {
+      read(name.strip(), warnings, text -> text.contains("hooks"))
+          .ifPresent(profile -> hooks.addAll(profile.hooks()));
+    }
+    return hooks;
+  }
+
+  /**
    * The lines of the systems' {@code observed.txt}. It parses no YAML, so the start may call it.
    */
   public static List<String> observedMethods() {
+    return lines("observed");
+  }
+
+  /** A line {@code CLASS SPAN after|around METHOD...} for each built-in hook, also without YAML. */
+  public static List<String> hookedMethods() {
+    return lines("hooks");
+  }
+
+  private static List<String> lines(String name) {
     try {
-      return List.of(resource("observed").split("\n", 0));
+      return List.of(resource(name).split("\n", 0));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -67,12 +89,19 @@ public final class Profiles {
 
   /** The profile in a user's file, without the entries that have a mistake. */
   public static Optional<Profile> read(String name, Consumer<String> warnings) {
+    return read(name, warnings, text -> true);
+  }
+
+  private static Optional<Profile> read(
+      String name, Consumer<String> warnings, Predicate<String> isWanted) {
     File file = new File(name);
     try {
       if (!file.isFile() || file.length() > MAX_BYTES) { // a pipe would block
         throw new IOException(file.getAbsolutePath() + " is not a file of at most 1 MB");
       }
-      return new ProfileReader(name, warnings).read(TextFile.readSettings(file.toPath()), false);
+      return Optional.of(TextFile.readSettings(file.toPath()))
+          .filter(isWanted)
+          .flatMap(text -> new ProfileReader(name, warnings).read(text, false));
     } catch (NotTextException e) {
       warnings.accept("%s: %s. The profile is ignored.".formatted(name, e.getMessage()));
     } catch (IOException | SecurityException | InvalidPathException e) {

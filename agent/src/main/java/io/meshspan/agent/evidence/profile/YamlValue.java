@@ -14,6 +14,16 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** A value in a YAML file. A missing one has a null node, and the line of its parent. */
 record YamlValue(String name, Node node, int line, BiConsumer<Integer, String> warnings) {
+  private static final class InvalidValueException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+    final int line;
+
+    InvalidValueException(int line, String message) {
+      super(message);
+      this.line = line;
+    }
+  }
+
   boolean isPresent() {
     return node != null;
   }
@@ -32,18 +42,31 @@ record YamlValue(String name, Node node, int line, BiConsumer<Integer, String> w
     try {
       return Optional.of(reader.apply(this));
     } catch (IllegalArgumentException e) {
-      warnings.accept(line, e.getMessage() + ". This entry is ignored.");
+      int at = e instanceof InvalidValueException invalid ? invalid.line : line;
+      warnings.accept(at, e.getMessage() + ". This entry is ignored.");
       return Optional.empty();
     }
   }
 
   /** The items without mistakes. A single value is a list of one. */
   <T> List<T> list(Function<YamlValue, T> reader) {
-    return (node instanceof SequenceNode items
-            ? items.getValue().stream().map(item -> child("an item of " + name, item))
-            : optional().stream())
-        .flatMap(item -> item.read(reader).stream())
-        .toList();
+    return items().stream().flatMap(item -> item.read(reader).stream()).toList();
+  }
+
+  List<YamlValue> items() {
+    return node instanceof SequenceNode items
+        ? items.getValue().stream().map(item -> child("an item of " + name, item)).toList()
+        : optional().stream().toList();
+  }
+
+  boolean isMapping() {
+    return node instanceof MappingNode;
+  }
+
+  /** The values of a mapping with any keys, named by those. Empty if it is missing. */
+  List<YamlValue> fields() {
+    require(!isPresent() || isMapping(), "a mapping");
+    return entries().stream().map(it -> child(scalar(it.getKeyNode()), it.getValueNode())).toList();
   }
 
   String text() {
@@ -64,13 +87,13 @@ record YamlValue(String name, Node node, int line, BiConsumer<Integer, String> w
   void require(boolean isValid, String allowed) {
     if (!isValid) {
       String found = node instanceof ScalarNode ? "\"" + scalar(node) + "\"" : "invalid";
-      throw new IllegalArgumentException(
-          name + " is " + (isPresent() ? found : "missing") + "; it must be " + allowed);
+      throw new InvalidValueException(
+          line, name + " is " + (isPresent() ? found : "missing") + "; it must be " + allowed);
     }
   }
 
   void requireKeys(String keys) {
-    require(node instanceof MappingNode, "a mapping with the keys " + keys);
+    require(isMapping(), "a mapping with the keys " + keys);
     checkKeys(keys, "");
   }
 

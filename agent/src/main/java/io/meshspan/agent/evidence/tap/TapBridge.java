@@ -10,13 +10,14 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.Label;
 import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * A generated class from which woven code gets its listeners. It is in {@code java.lang}, which
- * every class loader and module sees. It has returned before a listener runs, so it lends no
- * permissions. It cannot be unloaded, but refers to nothing after {@link #disconnect}.
+ * every class loader and module sees. It has returned before a listener runs at an entry, and has
+ * no privileged block, so it lends no permissions. It cannot be unloaded, but refers to nothing after {@link #disconnect}.
  */
 final class TapBridge {
   /** The static method that returns the listener of the tap with an index. */
@@ -25,8 +26,17 @@ final class TapBridge {
   /** The static method that boxes an int. It allocates nothing for an exit status. */
   static final String BOX = "box";
 
-  /** The descriptor of both methods. */
+  /** The descriptor of these two methods. */
   static final String DESCRIPTOR = "(I)Ljava/lang/Object;";
+
+  /**
+   * The static method that calls a listener with two nulls, and suppresses what it throws. A handler
+   * in the tapped method would lose the return value.
+   */
+  static final String ON_RETURN = "onReturn";
+
+  static final String CONSUMER = "java/util/function/BiConsumer";
+  static final String ACCEPT_DESCRIPTOR = "(Ljava/lang/Object;Ljava/lang/Object;)V";
 
   private static final String PREFIX = "java.lang.MeshspanTaps";
   private static final String FUNCTION = "java/util/function/IntFunction";
@@ -69,7 +79,28 @@ final class TapBridge {
       code.visitInsn(Opcodes.ARETURN);
       code.visitMaxs(2, 1);
     }
+    addOnReturn(writer, name);
     return writer.toByteArray();
+  }
+
+  private static void addOnReturn(ClassWriter writer, String name) {
+    MethodVisitor code =
+        writer.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, ON_RETURN, "(I)V", null, null);
+    Label start = new Label();
+    Label handler = new Label();
+    code.visitTryCatchBlock(start, handler, handler, null);
+    code.visitLabel(start);
+    code.visitVarInsn(Opcodes.ILOAD, 0);
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, name, LISTENER, DESCRIPTOR, false);
+    code.visitTypeInsn(Opcodes.CHECKCAST, CONSUMER);
+    code.visitInsn(Opcodes.ACONST_NULL);
+    code.visitInsn(Opcodes.ACONST_NULL);
+    code.visitMethodInsn(Opcodes.INVOKEINTERFACE, CONSUMER, "accept", ACCEPT_DESCRIPTOR, true);
+    code.visitInsn(Opcodes.RETURN);
+    code.visitLabel(handler);
+    code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"java/lang/Throwable"});
+    code.visitInsn(Opcodes.RETURN);
+    code.visitMaxs(3, 1);
   }
 
   String internalName() {

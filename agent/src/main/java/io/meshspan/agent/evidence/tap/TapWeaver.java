@@ -13,7 +13,6 @@ import net.bytebuddy.jar.asm.Type;
 /** Rewrites one class file. It loads none of the classes that the file mentions. */
 final class TapWeaver extends ClassVisitor {
   private static final int MAJOR_VERSION_OFFSET = 6;
-  private static final String CONSUMER = "java/util/function/BiConsumer";
 
   /** By {@link Type#getSort()}. */
   private static final List<String> WRAPPERS =
@@ -113,7 +112,7 @@ final class TapWeaver extends ClassVisitor {
     private void callListener() {
       visitIntInsn(Opcodes.SIPUSH, index);
       callStatic(bridge, TapBridge.LISTENER, TapBridge.DESCRIPTOR);
-      visitTypeInsn(Opcodes.CHECKCAST, CONSUMER);
+      visitTypeInsn(Opcodes.CHECKCAST, TapBridge.CONSUMER);
       if (isStatic) {
         visitInsn(Opcodes.ACONST_NULL);
       } else {
@@ -125,8 +124,17 @@ final class TapWeaver extends ClassVisitor {
         case 1 -> loadBoxed(parameters[0], slot);
         default -> loadArray(slot);
       }
-      String accept = "(Ljava/lang/Object;Ljava/lang/Object;)V";
-      visitMethodInsn(Opcodes.INVOKEINTERFACE, CONSUMER, "accept", accept, true);
+      visitMethodInsn(
+          Opcodes.INVOKEINTERFACE, TapBridge.CONSUMER, "accept", TapBridge.ACCEPT_DESCRIPTOR, true);
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+      if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN && taps.get(index).tapsReturn()) {
+        visitIntInsn(Opcodes.SIPUSH, index);
+        callStatic(bridge, TapBridge.ON_RETURN, "(I)V");
+      }
+      super.visitInsn(opcode);
     }
 
     private void loadArray(int firstSlot) {
@@ -158,7 +166,7 @@ final class TapWeaver extends ClassVisitor {
 
     @Override
     public void visitMaxs(int maxStack, int maxLocals) {
-      super.visitMaxs(Math.max(maxStack, STACK_SIZE), maxLocals);
+      super.visitMaxs(Math.max(maxStack + 1, STACK_SIZE), maxLocals); // 1: the index at a return
     }
   }
 }

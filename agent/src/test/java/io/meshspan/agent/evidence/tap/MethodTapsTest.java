@@ -24,6 +24,11 @@ final class MethodTapsTest {
   }
 
   @Test
+  void aListenerThatFailsAtAReturnChangesNoResult() throws Exception {
+    assertThat(run("returns")).hasSize(3).containsOnly("entry return 108");
+  }
+
+  @Test
   void aClassOfTheJdkIsRestoredAndCanBeTappedAgain() throws Exception {
     assertThat(run("remove"))
         .containsExactly("first", "woven", "original", "second", "woven", "original");

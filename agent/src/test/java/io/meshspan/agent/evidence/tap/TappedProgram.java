@@ -43,6 +43,7 @@ public final class TappedProgram {
   public static void main(String[] arguments) throws Exception {
     switch (arguments[0]) {
       case "versions" -> callEachVersion();
+      case "returns" -> failAtEachReturn();
       case "remove" -> removeAndInstallAgain();
       default -> callOnAFullHeap();
     }
@@ -59,6 +60,18 @@ public final class TappedProgram {
         new MethodTap(TARGET, "sum", "(JD", failing), new MethodTap(TARGET, "sum", "(I", failing));
     for (var targets : List.of(earlier, List.of(isolated(49), isolated(50), isolated(61)))) {
       targets.forEach(target -> System.out.println(target.applyAsInt(7)));
+    }
+  }
+
+  private static void failAtEachReturn() throws Exception {
+    BiConsumer<Object, Object> failing =
+        (self, values) -> {
+          System.out.print(values == null ? "return " : "entry ");
+          throw new StackOverflowError();
+        };
+    install(new MethodTap(TARGET, "sum", "(", failing, true));
+    for (int version : List.of(49, 50, 61)) {
+      System.out.println(isolated(version).applyAsInt(7));
     }
   }
 

@@ -92,6 +92,7 @@ public final class Catalogue {
                   Settings.EVIDENCE_RESOURCES,
                   Settings.EVIDENCE_TCP,
                   Settings.EVIDENCE_COUNTERS,
+                  Settings.EVIDENCE_HOOKS,
                   Settings.EVIDENCE_PROFILE,
                   Settings.EVIDENCE_SETTINGS,
                   Settings.EVIDENCE_EXIT,

@@ -83,6 +83,10 @@ public final class Settings {
       Setting.of("meshspan.evidence.counters", SettingFormat.oneOf("on", "off"))
           .describedAs("reports the server's own counters that stand out")
           .withDefault("on");
+  public static final Setting<String> EVIDENCE_HOOKS =
+      Setting.of("meshspan.evidence.hooks", SettingFormat.oneOf("on", "off"))
+          .describedAs("reports a cluster's state from the fields that a profile names")
+          .withDefault("on");
   public static final Setting<List<String>> EVIDENCE_PROFILE =
       Setting.of("meshspan.evidence.profile", SettingFormat.list("comma-separated YAML files"))
           .describedAs("profiles, which explain the counters of your own server");
