@@ -53,17 +53,23 @@
             <configuration>
               <sources>
                 <source>../../systems/djl/src/it/java</source>
+                <source>../../systems/hazelcast/src/it/java</source>
+                <source>../../systems/jgroups/src/it/java</source>
                 <source>../../systems/kafka-connect/src/it/java</source>
                 <source>../../systems/onnxruntime/src/it/java</source>
                 <source>../../systems/operator-sdk/src/it/java</source>
+                <source>../../systems/sofa-jraft/src/it/java</source>
                 <source>../../systems/spring-boot/src/it/java</source>
                 <source>../../systems/web3j/src/it/java</source>
               </sources>
               <resources>
                 <resource><directory>../../systems/djl/src/it/resources</directory></resource>
+                <resource><directory>../../systems/hazelcast/src/it/resources</directory></resource>
+                <resource><directory>../../systems/jgroups/src/it/resources</directory></resource>
                 <resource><directory>../../systems/kafka-connect/src/it/resources</directory></resource>
                 <resource><directory>../../systems/onnxruntime/src/it/resources</directory></resource>
                 <resource><directory>../../systems/operator-sdk/src/it/resources</directory></resource>
+                <resource><directory>../../systems/sofa-jraft/src/it/resources</directory></resource>
                 <resource><directory>../../systems/spring-boot/src/it/resources</directory></resource>
                 <resource><directory>../../systems/web3j/src/it/resources</directory></resource>
               </resources>

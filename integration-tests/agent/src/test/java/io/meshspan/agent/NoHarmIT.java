@@ -52,6 +52,7 @@ final class NoHarmIT {
   private static ApplicationProcess hanging;
   private static ApplicationProcess getters;
   private static ApplicationProcess tables;
+  private static ApplicationProcess members;
   private static FutureTask<ReceivedSpan> fullHeap;
   private static double hangingSince;
 
@@ -79,6 +80,7 @@ final class NoHarmIT {
             "-Xlog:disable");
     hanging = start("hanging", "HangingCode");
     errors = start("errors", "LargeErrors");
+    members = start("members", "Members");
 
     fullHeap = new FutureTask<>(() -> fillAndRelease(job));
     new Thread(fullHeap).start();
@@ -233,16 +235,56 @@ final class NoHarmIT {
         "runtime.resources", of("tables").and(has("runtime.resources.unwatched", "heap")));
   }
 
+  @Order(12)
+  @Test
+  void aDeclaredHookTakesNoLockCallsNoGetterAndLimitsItsSpans() throws Exception {
+    List<ReceivedSpan> views = testBed.spans("mesh.view");
+    double seconds =
+        (views.get(views.size() - 1).startEpochNanos() - views.get(0).startEpochNanos()) / 1e9;
+
+    assertThat(views).allMatch(has("mesh.members", "[a, b]"));
+    assertThat((double) views.size()).as("of 500 changes a second").isLessThan(12 * seconds + 2);
+    assertThat(calls(members, "calls")).isZero();
+  }
+
+  @Order(13)
+  @Test
+  void aHookThatHangsThrowsOrDoesNotFitIsOneWarningAndStopsNothingElse() throws Exception {
+    List<String> warnings =
+        List.of("Members$Hanging hangs", "Members$Throwing fails", "Renamed has no field members");
+    warnings.forEach(each -> awaitLine(members, each));
+    long now = System.currentTimeMillis() * 1_000_000;
+
+    testBed.awaitSpan("mesh.view", span -> span.startEpochNanos() > now);
+    testBed.awaitSpan(STATUS, of("members").and(span -> span.startEpochNanos() > now));
+    warnings.forEach(each -> assertThat(members.log()).containsOnlyOnce(each));
+  }
+
+  @Order(14)
+  @Test
+  void aTimedMethodKeepsItsOutcomeAndItsReceiverIsReleased() throws Exception {
+    assertThat(members.ask("flush")).isEqualTo("the application's own 7");
+    ReceivedSpan flush = testBed.awaitSpan("raft.log_flush", has("raft.group.id", "locked"));
+    assertThat(flush.endEpochNanos() - flush.startEpochNanos()).isGreaterThan(29_000_000);
+
+    members.ask("drop");
+    await().atMost(Duration.ofSeconds(15)).until(() -> members.ask("retained"), "false"::equals);
+  }
+
   private static ApplicationProcess start(String name, String program, String... options)
       throws IOException {
     Path sources = Agents.repository().resolve("integration-tests/agent/src/it/programs");
+    Path profile =
+        program.equals("Members")
+            ? sources.resolve("noharm/members.yaml")
+            : folder.resolve("profile.yaml");
     return testBed
         .application("noharm." + program)
         .classPath(Programs.compile(sources, "noharm." + program, JARS))
         .environment("OTEL_SERVICE_NAME", name)
         .jvmOptions("-Xmx128m", "-XX:+ExitOnOutOfMemoryError", "-Djava.io.tmpdir=" + folder)
         .jvmOptions(options)
-        .standalone("profile=" + folder.resolve("profile.yaml"))
+        .standalone("profile=" + profile)
         .start(name);
   }
 

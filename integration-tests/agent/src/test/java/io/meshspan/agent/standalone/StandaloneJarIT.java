@@ -103,6 +103,8 @@ final class StandaloneJarIT {
             "MeshspanSdk",
             "okhttp",
             "MBeanServerFactory",
+            "snakeyaml",
+            "HookReporter",
             "meshspan.instrumentation.kafka",
             "LogManager");
   }

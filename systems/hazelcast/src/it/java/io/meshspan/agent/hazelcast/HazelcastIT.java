@@ -1,0 +1,11 @@
+package io.meshspan.agent.hazelcast;
+
+import io.meshspan.agent.declared.ClusterLibrary;
+import io.meshspan.agent.declared.ClusterStateContract;
+
+/** The newest version, with only the agent's flag. */
+class HazelcastIT extends ClusterStateContract {
+  HazelcastIT() {
+    super(new ClusterLibrary(HazelcastIT.class, "hazelcast", "grid.GridNode", "mesh.view", "4.2.8", "5.7.0"));
+  }
+}
