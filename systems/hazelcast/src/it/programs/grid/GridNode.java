@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.BuildInfoProvider;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
@@ -48,7 +49,9 @@ public final class GridNode {
     JoinConfig join = config.getNetworkConfig().getJoin();
     join.getAutoDetectionConfig().setEnabled(false);
     join.getMulticastConfig().setEnabled(false);
-    join.getTcpIpConfig().setEnabled(true).addMember(ports.replaceAll("\\d+", "localhost:$0"));
+    // Version 4 cannot join a member by another name than the one that it announces.
+    String host = BuildInfoProvider.getBuildInfo().getVersion().startsWith("4.") ? "127.0.0.1" : "localhost";
+    join.getTcpIpConfig().setEnabled(true).addMember(ports.replaceAll("\\d+", host + ":$0"));
     return config;
   }
 

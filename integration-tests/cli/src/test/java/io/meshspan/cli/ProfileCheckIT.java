@@ -29,6 +29,28 @@ final class ProfileCheckIT {
   }
 
   @Test
+  void triesThePathsOfAHookOnAClassPath() throws Exception {
+    String hook =
+        """
+        agent:
+          hooks:
+            - class: picocli.CommandLine
+              span: mesh.view
+              after: execute
+              attributes: {mesh.members: commandSpek.aliases}
+        """;
+    Path file = Files.writeString(folder.resolve("a.yaml"), hook);
+
+    try (MeshspanProcess check =
+        MeshspanProcess.start("check", "--profile=" + file, "--class-path=" + MeshspanProcess.JAR)) {
+      assertThat(check.awaitEnd()).isEqualTo(1);
+      assertThat(check.err())
+          .isEqualTo(
+              file + ":6: picocli.CommandLine has no field commandSpek; the nearest is commandSpec.");
+    }
+  }
+
+  @Test
   void reportsTheMistakesOfEachFileAndFails() throws Exception {
     Path invalid = Files.writeString(folder.resolve("a.yaml"), "agent:\n  main_classes: [a.Main]");
     Path absent = folder.resolve("b.yaml");

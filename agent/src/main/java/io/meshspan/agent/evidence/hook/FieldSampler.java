@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.hook;
 
 import io.meshspan.agent.evidence.profile.HookSpec;
 import io.meshspan.agent.evidence.profile.HookSpec.Attribute;
+import io.meshspan.agent.evidence.profile.HookSpec.Condition;
 import io.meshspan.agent.evidence.profile.HookSpec.Text;
 import io.meshspan.api.catalog.AttributeDescription;
 import io.meshspan.api.catalog.ValueType;
@@ -13,7 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 
@@ -60,13 +61,13 @@ final class FieldSampler {
   }
 
   private Optional<Attributes> read(Object target) {
-    if (!spec.when().stream().allMatch(path -> isSet(target, path))
-        || spec.unless().stream().anyMatch(path -> isSet(target, path))) {
+    if (!spec.when().stream().allMatch(each -> test(target, each))
+        || spec.unless().stream().anyMatch(each -> test(target, each))) {
       return Optional.empty();
     }
     AttributesBuilder values = Attributes.builder();
     for (Attribute each : spec.attributes()) {
-      if (!follow(target, each.path(), value -> value != null && put(values, each, value))
+      if (!follow(target, each.path(), value -> put(values, each, value))
           && spec.span().required().contains(each.description())) {
         return Optional.empty();
       }
@@ -74,13 +75,19 @@ final class FieldSampler {
     return Optional.of(values.build());
   }
 
-  private boolean isSet(Object target, Text path) {
-    return follow(target, path, value -> value != null && !Boolean.FALSE.equals(value));
+  private boolean test(Object target, Condition condition) {
+    Predicate<Object> isMet =
+        condition.value().isEmpty()
+            ? value -> !Boolean.FALSE.equals(value)
+            : value -> textOf(value).equals(condition.value().get());
+    return follow(target, condition.path(), isMet);
   }
 
-  private boolean follow(Object target, Text path, Function<Object, Boolean> use) {
+  /** Returns false if the path has no value. */
+  private boolean follow(Object target, Text path, Predicate<Object> use) {
     try {
-      return use.apply(paths.read(target, path.value()));
+      Object value = paths.read(target, path.value());
+      return value != null && use.test(value);
     } catch (PathException e) {
       throw new PathException(spec.locate(path, e.getMessage()));
     }

@@ -2,6 +2,7 @@ package io.meshspan.agent.evidence.hook;
 
 import io.meshspan.agent.evidence.profile.HookSpec;
 import io.meshspan.agent.evidence.profile.HookSpec.Attribute;
+import io.meshspan.agent.evidence.profile.HookSpec.Condition;
 import io.meshspan.agent.evidence.profile.HookSpec.Text;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -9,6 +10,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +41,10 @@ public record HookCheck(
 
   private void checkMembers(Class<?> type) {
     spec.methods().forEach(method -> check(method, () -> checkMethod(type, method.value())));
-    Stream.concat(spec.when().stream(), spec.unless().stream())
-        .forEach(path -> check(path, () -> follow(type, path, end -> {})));
+    for (Condition each : Stream.concat(spec.when().stream(), spec.unless().stream()).toList()) {
+      List<String> values = each.value().stream().toList();
+      check(each.path(), () -> follow(type, each.path(), end -> checkConstants(values, end)));
+    }
     for (Attribute each : spec.attributes()) {
       check(each.path(), () -> follow(type, each.path(), end -> checkValue(each, end)));
     }
@@ -60,9 +64,13 @@ public record HookCheck(
 
   private static void checkValue(Attribute attribute, Class<?> type) {
     FieldSampler.requireFit(attribute.description(), type);
+    checkConstants(attribute.values().keySet(), type);
+  }
+
+  private static void checkConstants(Collection<String> names, Class<?> type) {
     List<String> constants =
         Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName).toList();
-    for (String name : attribute.values().keySet()) {
+    for (String name : names) {
       if (type.isEnum() && !constants.contains(name)) {
         throw FieldPaths.missing(type, "constant", name, constants);
       }

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * An entry of a profile's {@code hooks}: the objects of a class, reported as a span.
  *
  * @param isTimed whether the span is the longest call of the methods, rather than a status
- * @param when paths that must all be set, which is neither null nor false
- * @param unless paths of which none may be set
+ * @param when conditions that must all hold
+ * @param unless conditions of which none may hold
  * @param ids templates for the text of an object, by the name of its class or a superclass
  */
 public record HookSpec(
@@ -21,8 +21,8 @@ public record HookSpec(
     SpanDescription span,
     List<Text> methods,
     boolean isTimed,
-    List<Text> when,
-    List<Text> unless,
+    List<Condition> when,
+    List<Condition> unless,
     Map<String, Text> ids,
     List<Attribute> attributes) {
   /** In a template: a path, and {@code :hex} if it has that suffix. */
@@ -30,6 +30,9 @@ public record HookSpec(
 
   /** A name, a path or a template, with its line in the file. */
   public record Text(String value, int line) {}
+
+  /** Holds if the path has this value. Without one, if it is neither null nor false. */
+  public record Condition(Text path, Optional<String> value) {}
 
   /**
    * Where an attribute's value is.

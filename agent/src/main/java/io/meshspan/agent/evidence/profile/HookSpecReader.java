@@ -3,6 +3,7 @@ package io.meshspan.agent.evidence.profile;
 import static java.util.stream.Collectors.joining;
 
 import io.meshspan.agent.evidence.profile.HookSpec.Attribute;
+import io.meshspan.agent.evidence.profile.HookSpec.Condition;
 import io.meshspan.agent.evidence.profile.HookSpec.Text;
 import io.meshspan.api.catalog.AttributeDescription;
 import io.meshspan.api.catalog.SpanCatalog;
@@ -41,8 +42,8 @@ final class HookSpecReader {
         span.orElseThrow(),
         methods.items().stream().map(each -> text(each, "[\\w$]+", "a method's name")).toList(),
         isTimed,
-        entry.get("when").items().stream().map(HookSpecReader::path).toList(),
-        entry.get("unless").items().stream().map(HookSpecReader::path).toList(),
+        entry.get("when").items().stream().map(HookSpecReader::condition).toList(),
+        entry.get("unless").items().stream().map(HookSpecReader::condition).toList(),
         ids,
         attributes(entry.get("attributes"), span.orElseThrow()));
   }
@@ -85,6 +86,11 @@ final class HookSpecReader {
 
   private static Text path(YamlValue value) {
     return text(value, NAMES, "a path of fields and indexes, such as view.members.0");
+  }
+
+  private static Condition condition(YamlValue value) {
+    String[] sides = text(value, NAMES + "(=\\S+)?", "PATH or PATH=VALUE").value().split("=", 2);
+    return new Condition(new Text(sides[0], value.line()), Stream.of(sides).skip(1).findFirst());
   }
 
   private static Text template(YamlValue value) {

@@ -41,7 +41,9 @@ final class HookCheckTest {
           raft.status | raft.commit | 4 | it must be one of raft.status, mesh.view
           after: [elect] | '' | 3 | after is missing; it must be a list of methods
           when: group | around: elect | 5 | left out beside around
-          [closed] | [closed()] | 7 | it must be a path of fields and indexes
+          commit=99 | commit() | 7 | it must be PATH or PATH=VALUE
+          commit=99 | role=STOPED | 7 | has no constant STOPED; the nearest is STOPPED
+          peers.0 | peers[0] | 16 | it must be a path of fields and indexes
           :hex | :x | 8 | it must be a text with paths in braces
           raft.term: term | '' | 11 | raft.term is missing
           LEADING: leader | LEADING: boss | 11 | it must be one of leader, follower, candidate
@@ -50,7 +52,7 @@ final class HookCheckTest {
           raft.group.id | password | 15 | the key "password" is ignored. Allowed: raft.term
           hook.Replica | hook.Replika | 3 | the class path has no class
           elect | select | 5 | has no instance method select; the nearest is elect
-          [closed] | [close] | 7 | has no field close; the nearest is closed
+          closed | close | 7 | has no field close; the nearest is closed
           {host} | {name} | 8 | Replica$Peer has no field name
           {host} | {host:hex} | 8 | {host:hex} needs a number
           term: term | term: role | 10 | raft.term needs a number

@@ -118,6 +118,7 @@ final class HookReporterTest implements HookHost, SpanExporter {
         it -> it.role = Role.STOPPED,
         it -> it.role = null,
         it -> it.group = null,
+        it -> it.commit.set(99),
         it -> it.closed.set(true));
   }
 

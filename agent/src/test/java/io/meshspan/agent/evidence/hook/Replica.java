@@ -22,7 +22,7 @@ final class Replica {
             span: raft.status
             after: [elect]
             when: group
-            unless: [closed]
+            unless: [closed, commit=99]
             ids: {io.meshspan.agent.evidence.hook.Replica$Peer: "{host}/{number:hex}"}
             attributes:
               raft.term: term

@@ -20,20 +20,22 @@ import java.util.concurrent.ThreadLocalRandom;
 public record ClusterLibrary(
     Class<?> owner, String system, String program, String span, String oldest, String newest) {
 
-  List<Path> jars(String version) {
+  public List<Path> jars(String version) {
     return new PinnedJars(owner, system.replace("-", ""), version).fetch();
   }
 
-  Application member(TestBed testBed, String version) {
+  /** A member without an agent, which writes only below the folder. */
+  public Application member(TestBed testBed, String version, Path folder) {
     return testBed
         .server(program)
         .classPath(Programs.compile(system, program, jars(version)))
         .environment("OTEL_EXPORTER_OTLP_ENDPOINT", testBed.endpoint())
-        .jvmOptions("-Djava.net.preferIPv4Stack=true");
+        .jvmOptions("-Djava.net.preferIPv4Stack=true")
+        .jvmOptions("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder);
   }
 
   /** Below the ephemeral range, so that they name the nodes. */
-  static List<String> freePorts() {
+  public static List<String> freePorts() {
     return ThreadLocalRandom.current()
         .ints(23_000, 24_000)
         .distinct()

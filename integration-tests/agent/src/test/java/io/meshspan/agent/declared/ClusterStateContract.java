@@ -43,7 +43,7 @@ public abstract class ClusterStateContract {
 
   private final ClusterLibrary library;
 
-  /** How a member gets the agent. Only an attach and the extension have further settings. */
+  /** How a member gets the agent. */
   protected enum Setup {
     FLAG,
     STRICT_EXTENSION,
@@ -84,7 +84,6 @@ public abstract class ClusterStateContract {
       List<Object> nodes = new ArrayList<>();
       for (String id : members.keySet()) {
         ReceivedSpan status = last(testBed, id);
-        System.out.println(library.system() + " " + run.version() + ": " + status.attributes());
         assertThat(status.attributes())
             .containsEntry(library.groupKey(), "orders")
             .doesNotContainKeys("mesh.node.id", "raft.protocol");
@@ -143,8 +142,7 @@ public abstract class ClusterStateContract {
     Map<String, ApplicationProcess> members = new LinkedHashMap<>();
     List<String> ports = ClusterLibrary.freePorts();
     for (int i = 0; i < ports.size(); i++) {
-      Application member = library.member(testBed, run.version());
-      member.jvmOptions("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder);
+      Application member = library.member(testBed, run.version(), folder);
       switch (run.setups().get(i)) {
         case FLAG -> member.standalone("");
         case ATTACH -> member.jvmOptions("-XX:+UsePerfData", "-XX:+BytecodeVerificationRemote");

@@ -4,8 +4,10 @@ import io.meshspan.agent.declared.ClusterLibrary;
 import io.meshspan.agent.declared.ClusterStateContract;
 
 /** The newest version, with only the agent's flag. */
-class JGroupsIT extends ClusterStateContract {
+public class JGroupsIT extends ClusterStateContract {
+  public static final ClusterLibrary LIBRARY = new ClusterLibrary(JGroupsIT.class, "jgroups", "sessions.SessionNode", "mesh.view", "4.2.30", "5.5.7");
+
   JGroupsIT() {
-    super(new ClusterLibrary(JGroupsIT.class, "jgroups", "sessions.SessionNode", "mesh.view", "4.2.30", "5.5.7"));
+    super(LIBRARY);
   }
 }

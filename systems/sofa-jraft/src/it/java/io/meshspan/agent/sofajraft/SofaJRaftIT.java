@@ -8,9 +8,11 @@ import io.meshspan.agent.fixture.ReceivedSpan;
 import io.meshspan.agent.fixture.TestBed;
 
 /** The newest version, with only the agent's flag. */
-class SofaJRaftIT extends ClusterStateContract {
+public class SofaJRaftIT extends ClusterStateContract {
+  public static final ClusterLibrary LIBRARY = new ClusterLibrary(SofaJRaftIT.class, "sofa-jraft", "journal.JournalNode", "raft.status", "1.3.8", "1.4.1");
+
   SofaJRaftIT() {
-    super(new ClusterLibrary(SofaJRaftIT.class, "sofa-jraft", "journal.JournalNode", "raft.status", "1.3.8", "1.4.1"));
+    super(LIBRARY);
   }
 
   @Override
