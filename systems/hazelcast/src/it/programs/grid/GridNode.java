@@ -50,7 +50,8 @@ public final class GridNode {
     join.getAutoDetectionConfig().setEnabled(false);
     join.getMulticastConfig().setEnabled(false);
     // Version 4 cannot join a member by another name than the one that it announces.
-    String host = BuildInfoProvider.getBuildInfo().getVersion().startsWith("4.") ? "127.0.0.1" : "localhost";
+    String host =
+        BuildInfoProvider.getBuildInfo().getVersion().startsWith("4.") ? "127.0.0.1" : "localhost";
     join.getTcpIpConfig().setEnabled(true).addMember(ports.replaceAll("\\d+", host + ":$0"));
     return config;
   }

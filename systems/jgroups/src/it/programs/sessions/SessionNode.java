@@ -30,7 +30,8 @@ public final class SessionNode {
     PrintStream answers = System.out;
     System.setOut(System.err);
     // The diagnostics would listen to a multicast address.
-    String diagnostics = Version.printVersion().startsWith("4.") ? "enable_diagnostics" : "diag.enabled";
+    String diagnostics =
+        Version.printVersion().startsWith("4.") ? "enable_diagnostics" : "diag.enabled";
     String hosts = arguments[1].replaceAll("\\d+", "127.0.0.1[$0]");
     byte[] stack = STACK.formatted(arguments[0], diagnostics, hosts).getBytes();
     JChannel channel = new JChannel(new ByteArrayInputStream(stack));

@@ -95,7 +95,9 @@ final class ExtensionHost implements EvidenceHost {
   /** A short run that ends in order sends neither a status nor its exit. */
   @Override
   public boolean isNode() {
-    return hasFailed || hasDeclaredSpan || System.nanoTime() - startedAt >= ReportPeriods.nanos(STATUS_SECONDS);
+    return hasFailed
+        || hasDeclaredSpan
+        || System.nanoTime() - startedAt >= ReportPeriods.nanos(STATUS_SECONDS);
   }
 
   /** Loads the code of a flush. That of the whole SDK would hasten tail sampling. */

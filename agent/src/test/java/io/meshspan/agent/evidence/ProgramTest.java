@@ -75,7 +75,9 @@ final class ProgramTest {
     manifest.getMainAttributes().putValue("Main-Class", "a.Main");
     Path jar = folder.resolve("app.jar");
     new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-    var shop = new Profile("shop", List.of("a.Main"), List.of(), Set.of(), List.of(), List.of(), List.of());
+    var shop =
+        new Profile(
+            "shop", List.of("a.Main"), List.of(), Set.of(), List.of(), List.of(), List.of());
 
     assertThat(List.of("a.Main", "module/a.Main", jar.toString(), "a.Tool", "absent.jar"))
         .map(main -> Program.of(main, List.of()).namedBy(List.of(shop), main))

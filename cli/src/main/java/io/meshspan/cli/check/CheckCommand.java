@@ -144,8 +144,10 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int checkProfiles() throws InterruptedException {
-    if (Set.copyOf(spec.commandLine().getParseResult().matchedArgs()).size() > (classPath == null ? 1 : 2)) {
-      throw invalid("--profile takes no ENDPOINT and no other option except --class-path; repeat it for each file");
+    if (Set.copyOf(spec.commandLine().getParseResult().matchedArgs()).size()
+        > (classPath == null ? 1 : 2)) {
+      throw invalid(
+          "--profile takes no ENDPOINT and no other option except --class-path; repeat it for each file");
     }
     return AgentProcess.checkProfiles(profiles, Optional.ofNullable(classPath));
   }

@@ -68,7 +68,8 @@ final class HooksCostIT {
                 .mapToLong(each -> each.getValue() - before.getOrDefault(each.getKey(), 0L))
                 .sum();
         double percent = 100.0 * used / (System.nanoTime() - start);
-        System.out.printf("%s %s: %.2f %% of a core%n", library.system(), library.newest(), percent);
+        System.out.printf(
+            "%s %s: %.2f %% of a core%n", library.system(), library.newest(), percent);
         assertThat(percent).isPositive().isLessThan(0.5);
       }
     }
@@ -80,7 +81,8 @@ final class HooksCostIT {
         .atMost(TestBed.TIMEOUT)
         .pollInterval(Duration.ofSeconds(2))
         .until(
-            () -> testBed.spans(library.span()).stream().anyMatch(it -> it.startEpochNanos() > end));
+            () ->
+                testBed.spans(library.span()).stream().anyMatch(it -> it.startEpochNanos() > end));
   }
 
   private static Map<Path, Long> cpuNanos(ApplicationProcess member) throws IOException {

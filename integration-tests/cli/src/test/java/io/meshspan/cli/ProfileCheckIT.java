@@ -42,11 +42,13 @@ final class ProfileCheckIT {
     Path file = Files.writeString(folder.resolve("a.yaml"), hook);
 
     try (MeshspanProcess check =
-        MeshspanProcess.start("check", "--profile=" + file, "--class-path=" + MeshspanProcess.JAR)) {
+        MeshspanProcess.start(
+            "check", "--profile=" + file, "--class-path=" + MeshspanProcess.JAR)) {
       assertThat(check.awaitEnd()).isEqualTo(1);
       assertThat(check.err())
           .isEqualTo(
-              file + ":6: picocli.CommandLine has no field commandSpek; the nearest is commandSpec.");
+              file
+                  + ":6: picocli.CommandLine has no field commandSpek; the nearest is commandSpec.");
     }
   }
 

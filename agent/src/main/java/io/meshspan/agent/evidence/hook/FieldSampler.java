@@ -140,7 +140,8 @@ final class FieldSampler {
     String needed =
         switch (attribute.type()) {
           case STRING_LIST, LONG_LIST -> FieldPaths.isList(type) ? "" : "an array, a list or a set";
-          case LONG, DOUBLE -> isPlain(type) && Number.class.isAssignableFrom(type) ? "" : "a number";
+          case LONG, DOUBLE ->
+              isPlain(type) && Number.class.isAssignableFrom(type) ? "" : "a number";
           case BOOLEAN -> type == Boolean.class ? "" : "a boolean";
           case ENUM -> isPlain(type) ? "" : "an enum, a string, a number or a boolean";
           case STRING -> FieldPaths.isList(type) ? "a single value" : "";

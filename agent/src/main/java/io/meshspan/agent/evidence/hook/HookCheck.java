@@ -115,7 +115,8 @@ public record HookCheck(
 
   private static Type itemOf(Type list) {
     if (!FieldPaths.isList(raw(list))) {
-      throw new PathException(raw(list).getName() + " is no array, list or set, so it has no index");
+      throw new PathException(
+          raw(list).getName() + " is no array, list or set, so it has no index");
     }
     return raw(list).isArray() ? raw(list).getComponentType() : argumentOf(list);
   }

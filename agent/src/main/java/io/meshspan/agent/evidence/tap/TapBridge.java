@@ -17,7 +17,8 @@ import net.bytebuddy.jar.asm.Opcodes;
 /**
  * A generated class from which woven code gets its listeners. It is in {@code java.lang}, which
  * every class loader and module sees. It has returned before a listener runs at an entry, and has
- * no privileged block, so it lends no permissions. It cannot be unloaded, but refers to nothing after {@link #disconnect}.
+ * no privileged block, so it lends no permissions. It cannot be unloaded, but refers to nothing
+ * after {@link #disconnect}.
  */
 final class TapBridge {
   /** The static method that returns the listener of the tap with an index. */
@@ -30,8 +31,8 @@ final class TapBridge {
   static final String DESCRIPTOR = "(I)Ljava/lang/Object;";
 
   /**
-   * The static method that calls a listener with two nulls, and suppresses what it throws. A handler
-   * in the tapped method would lose the return value.
+   * The static method that calls a listener with two nulls, and suppresses what it throws. A
+   * handler in the tapped method would lose the return value.
    */
   static final String ON_RETURN = "onReturn";
 

@@ -66,7 +66,8 @@ final class HookCheckTest {
   void aMistakeIsOneMessageWithItsLine(String right, String wrong, int line, String message)
       throws IOException {
     int at = Replica.PROFILE.indexOf(right);
-    check(Replica.PROFILE.substring(0, at) + wrong + Replica.PROFILE.substring(at + right.length()));
+    check(
+        Replica.PROFILE.substring(0, at) + wrong + Replica.PROFILE.substring(at + right.length()));
 
     assertThat(mistakes).singleElement().asString().contains("raft.yaml:" + line + ": ", message);
   }

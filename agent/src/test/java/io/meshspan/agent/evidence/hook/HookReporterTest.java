@@ -18,7 +18,6 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
-import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -204,7 +203,7 @@ final class HookReporterTest implements HookHost, SpanExporter {
 
     assertThat(spans).hasSize(HookedObjects.MAX_OBJECTS);
     assertThat(warnings).singleElement().asString().contains("only 64 objects");
-    Reference.reachabilityFence(others);
+    assertThat(others).hasSize(100); // keeps them reachable
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * {@code leader} with that member's ID, and {@code leave} once it has left the cluster.
  *
  * @param owner a class in the package of the lists of jars
- * @param system its folder in {@code systems}
+ * @param system the name of its folder
  */
 public record ClusterLibrary(
     Class<?> owner, String system, String program, String span, String oldest, String newest) {

@@ -9,7 +9,9 @@ import io.meshspan.agent.fixture.TestBed;
 
 /** The newest version, with only the agent's flag. */
 public class SofaJRaftIT extends ClusterStateContract {
-  public static final ClusterLibrary LIBRARY = new ClusterLibrary(SofaJRaftIT.class, "sofa-jraft", "journal.JournalNode", "raft.status", "1.3.8", "1.4.1");
+  public static final ClusterLibrary LIBRARY =
+      new ClusterLibrary(
+          SofaJRaftIT.class, "sofa-jraft", "journal.JournalNode", "raft.status", "1.3.8", "1.4.1");
 
   SofaJRaftIT() {
     super(LIBRARY);
