@@ -40,6 +40,9 @@ public record HookCheck(
   }
 
   private void checkMembers(Class<?> type) {
+    // A missing dependency fails here, and so is one mistake.
+    var unusedMethods = type.getDeclaredMethods();
+    var unusedFields = type.getDeclaredFields();
     spec.methods().forEach(method -> check(method, () -> checkMethod(type, method.value())));
     for (Condition each : Stream.concat(spec.when().stream(), spec.unless().stream()).toList()) {
       List<String> values = each.value().stream().toList();
