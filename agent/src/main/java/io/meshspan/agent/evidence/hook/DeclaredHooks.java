@@ -77,6 +77,8 @@ public final class DeclaredHooks implements EvidenceSource {
       if (hook.reporter == null && !hook.objects.entries().isEmpty()) {
         HookReporter reporter = new HookReporter(specOf(hook), hook.objects, host);
         hook.objects.reporter = DaemonThreads.create("meshspan-hook", reporter);
+        // The application's handler might end the process.
+        hook.objects.reporter.setUncaughtExceptionHandler((any, e) -> {});
         hook.objects.reporter.start();
         hook.reporter = reporter;
       } else if (hook.reporter != null && hook.reporter.polls.incrementAndGet() == HUNG_POLLS) {
