@@ -45,7 +45,8 @@ class NavigationTest {
 
   @Test
   void onlyWhatHasDataInTheTimeRangeIsOffered() {
-    person.sees("Overview Incidents Changes Brokers Topics Consumers Services Traces Protocols Ingest");
+    person.sees(
+        "Overview Incidents Changes Brokers Topics Consumers Services Traces Protocols Ingest");
 
     person.types("input[name=time]", "2020-01-01");
 
