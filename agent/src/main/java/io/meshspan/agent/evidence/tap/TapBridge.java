@@ -84,7 +84,7 @@ final class TapBridge {
     return writer.toByteArray();
   }
 
-  private static void addOnReturn(ClassWriter writer, String name) {
+  private static void addOnReturn(ClassWriter writer, String owner) {
     MethodVisitor code =
         writer.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, ON_RETURN, "(I)V", null, null);
     Label start = new Label();
@@ -92,7 +92,7 @@ final class TapBridge {
     code.visitTryCatchBlock(start, handler, handler, null);
     code.visitLabel(start);
     code.visitVarInsn(Opcodes.ILOAD, 0);
-    code.visitMethodInsn(Opcodes.INVOKESTATIC, name, LISTENER, DESCRIPTOR, false);
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, owner, LISTENER, DESCRIPTOR, false);
     code.visitTypeInsn(Opcodes.CHECKCAST, CONSUMER);
     code.visitInsn(Opcodes.ACONST_NULL);
     code.visitInsn(Opcodes.ACONST_NULL);
