@@ -60,6 +60,14 @@ final class RaftStatusesTest {
   }
 
   @Test
+  void serversThatAreAllMissingFromTheirOwnVotersHaveNoLeader() {
+    group.raft(0, 60, "meta", "abc", 1, "a");
+    group.raft(60, 90, "meta", "abc", 1, "", "xyz");
+
+    assertThat(group.incidents()).containsExactly("no-leader (certain)");
+  }
+
+  @Test
   void serversThatHaveFailedInRunningProcessesAreDown() {
     group.raft(0, 200, "config", "abc", 4, "b");
     group.raft(0, 60, "naming", "abc", 1, "a");

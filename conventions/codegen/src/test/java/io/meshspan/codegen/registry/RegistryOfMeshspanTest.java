@@ -22,7 +22,7 @@ class RegistryOfMeshspanTest {
         .containsAllEntriesOf(
             Map.ofEntries(
                 Map.entry("mape_k", 10),
-                Map.entry("mesh", 14),
+                Map.entry("mesh", 15),
                 Map.entry("spiffe", 3),
                 Map.entry("ml", 4),
                 Map.entry("ledger", 6),

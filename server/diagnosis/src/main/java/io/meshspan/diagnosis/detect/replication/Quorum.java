@@ -305,8 +305,15 @@ final class Quorum {
             .flatMap(voter -> nodes.find(last.status.node(), voter).stream())
             .filter(node -> !node.isUp() || hasStopped(node, now))
             .toList();
+    // A server whose address has changed is missing from the list, but lacks a leader all the same.
     List<Node> searching =
-        current.stream().filter(Member::isVoter).map(each -> each.status.node()).toList();
+        current.stream()
+            .filter(
+                it ->
+                    it.isVoter()
+                        || !(it.id().isEmpty() || it.hasRole(EnumValues.RAFT_ROLE_OBSERVER)))
+            .map(each -> each.status.node())
+            .toList();
 
     // A server that has just started or woken up does not restart the timer.
     long hadLeaderAt =
