@@ -64,6 +64,22 @@ final class RepeatedErrorsTest {
   }
 
   @Test
+  void aGroupsViewDoesNotShowThatARestartedNodeWorks() {
+    jvms = new Jvms();
+    jvms.run("store-1", -3600, 100);
+    restart("store-1", 100, 2);
+    jvms.log("store-1", "error", FAILURE, 108, 300);
+    for (int second = 103; second < 600; second++) {
+      jvms.scene
+          .span("store-1", "mesh.view", second)
+          .with("mesh.members", List.of("store-1"))
+          .add();
+    }
+
+    assertThat(Scene.names(alerts())).containsExactly("repeated-errors store-1");
+  }
+
+  @Test
   void aRollingRestartIsNoHarm() {
     jvms = new Jvms();
     for (int i = 0; i < 3; i++) {

@@ -122,7 +122,7 @@ public final class VitalsAssembler {
         figures.stream()
             .map(each -> isKnown(each, members, presence) ? each : Figure.unknown(each.name()))
             .toList(),
-        processOnly.containsAll(services));
+        nodes.isEmpty() && processOnly.containsAll(services));
   }
 
   /** Without its own spans, only what others have seen of a sender is current. */

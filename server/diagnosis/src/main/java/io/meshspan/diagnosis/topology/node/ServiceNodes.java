@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.topology.node;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.Collections;
@@ -11,6 +12,10 @@ import java.util.Set;
 
 /** The nodes of one mesh that have one {@code service.name}. */
 public final class ServiceNodes {
+  /** A server sends these also while all its requests fail. */
+  private static final Set<String> OF_GROUP =
+      Set.of(SpanNames.MESH_VIEW, SpanNames.RAFT_STATUS, SpanNames.RAFT_LOG_FLUSH);
+
   /** In a cluster with this many pods, some are always being replaced. */
   private static final int LARGE_CLUSTER = 100;
 
@@ -40,14 +45,18 @@ public final class ServiceNodes {
     return name;
   }
 
-  /** Whether it has sent a span about its work, and not only about its processes. */
+  /** Whether it has sent a span about its work, and not only about its processes and its group. */
   public boolean showsWork() {
     return showsWork;
   }
 
   public void onSpan(Span span) {
+    String name = span.name();
     showsWork =
-        showsWork || !(span.name().startsWith("runtime.") || span.name().startsWith("mesh.node_"));
+        showsWork
+            || !(name.startsWith("runtime.")
+                || name.startsWith("mesh.node_")
+                || OF_GROUP.contains(name));
   }
 
   public MeshId mesh() {
