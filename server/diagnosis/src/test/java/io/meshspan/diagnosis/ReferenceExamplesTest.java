@@ -65,7 +65,7 @@ mesh.disk.free mesh.handshake.rejected.id mesh.handshake.problem
 consumer_group.offsets.end raft.commit.index
 consumer_group.partitions replication.node.address runtime.uptime
 runtime.message.level runtime.stall.activity runtime.span.name code.function.name
-mesh.watcher.state mesh.watcher.period process.pid
+mesh.watcher.state mesh.watcher.period process.pid mesh.members mesh.coordinator.id mesh.group.id
 """
               .split("\\s+"));
 
