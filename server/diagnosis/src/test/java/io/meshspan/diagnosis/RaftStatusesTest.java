@@ -60,6 +60,17 @@ final class RaftStatusesTest {
   }
 
   @Test
+  void aLostQuorumIsNoConsequenceOfAnotherClustersNode() {
+    group.start("cache", "def");
+    group.view(0, 60, "def");
+    group.view(60, 150, "ef");
+    group.raft(0, 80, "meta", "abc", 1, "a");
+    group.raft(80, 150, "meta", "abc", 1, "");
+
+    assertThat(group.incidents()).containsExactly("silent (likely)", "no-leader (certain)");
+  }
+
+  @Test
   void serversThatAreAllMissingFromTheirOwnVotersHaveNoLeader() {
     group.raft(0, 60, "meta", "abc", 1, "a");
     group.raft(60, 90, "meta", "abc", 1, "", "xyz");

@@ -11,6 +11,7 @@ import io.meshspan.codegen.registry.RenamedAttribute;
 import io.meshspan.codegen.registry.SpanDefinition;
 import io.meshspan.conventions.rule.DeclaredSpan;
 import io.meshspan.conventions.rule.FindingDefinition;
+import io.meshspan.conventions.rule.InvariantType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -200,6 +201,7 @@ final class CatalogSource {
   private static String condition(SpanDefinition span, Map<String, Object> evidence) {
     String attribute = evidence.getOrDefault("attribute", "").toString();
     if (evidence.containsKey("of")
+        || InvariantType.of(evidence).isPresent() // a span without a value ends the last one
         || evidence.containsKey("event")
         || DeclaredSpan.OF_EVERY_SPAN.containsKey(attribute)
         || !span.has(attribute)) {

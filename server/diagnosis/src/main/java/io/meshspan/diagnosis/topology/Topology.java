@@ -3,9 +3,12 @@ package io.meshspan.diagnosis.topology;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Role;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -111,7 +115,7 @@ public final class Topology {
     List<Place> sources = Place.of(from);
     List<Place> targets = Place.of(to);
     Optional<Route> direct = closest(sources, targets);
-    if (direct.isPresent()) {
+    if (direct.isPresent() && !isOutside(cause, effect) && !isOutside(effect, cause)) {
       return direct;
     }
 
@@ -129,6 +133,31 @@ public final class Topology {
             || Stream.concat(targets.stream(), needs.stream()).anyMatch(affected::contains)
             || (causeRole == Role.LOAD && targets.stream().anyMatch(observers(cause)::contains));
     return depends ? Optional.of(Route.DEPENDENCY) : Optional.empty();
+  }
+
+  /**
+   * Whether a finding is about another cluster than one whose subject is the whole mesh. A mesh may
+   * have several clusters whose members have no IDs; each is then one service.
+   */
+  private boolean isOutside(FindingReport finding, FindingReport ofMesh) {
+    if (!ofMesh.subjects().contains(Subject.Whole.MESH)) {
+      return false;
+    }
+    Set<String> own = servicesOf(ofMesh);
+    Set<String> other = servicesOf(finding);
+    return !own.isEmpty() && !other.isEmpty() && Collections.disjoint(own, other);
+  }
+
+  /** Empty if a node has an ID, or is alone in its service. */
+  private Set<String> servicesOf(FindingReport finding) {
+    Stream<String> names =
+        finding.findingKey().nodes().findAny().isPresent()
+            ? finding.findingKey().nodes()
+            : finding.evidence().stream().map(SpanRef::node);
+    List<Node> all = names.flatMap(name -> nodes.named(finding.mesh(), name).stream()).toList();
+    return all.stream().anyMatch(it -> it.key().isNamed() || !it.service().hasReplicas())
+        ? Set.of()
+        : all.stream().map(each -> each.service().name()).collect(Collectors.toSet());
   }
 
   private Set<Place> observers(FindingReport finding) {
