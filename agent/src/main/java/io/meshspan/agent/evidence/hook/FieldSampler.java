@@ -12,6 +12,7 @@ import io.opentelemetry.api.common.AttributesBuilder;
 import java.lang.invoke.VarHandle;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -144,12 +145,17 @@ final class FieldSampler {
               isPlain(type) && Number.class.isAssignableFrom(type) ? "" : "a number";
           case BOOLEAN -> type == Boolean.class ? "" : "a boolean";
           case ENUM -> isPlain(type) ? "" : "an enum, a string, a number or a boolean";
-          case STRING -> FieldPaths.isList(type) ? "a single value" : "";
+          case STRING -> isContainer(type) ? "a single value" : "";
         };
     if (!needed.isEmpty()) {
       throw new PathException(
           attribute.key() + " needs " + needed + ", but the path ends at " + type.getTypeName());
     }
+  }
+
+  /** Its text would have the application's data, and may take a lock. */
+  private static boolean isContainer(Class<?> type) {
+    return FieldPaths.isList(type) || Map.class.isAssignableFrom(type);
   }
 
   /** Whether its text needs no code of the application. */
@@ -179,6 +185,9 @@ final class FieldSampler {
       }
     }
     String name = id.getClass().getName();
+    if (isContainer(id.getClass())) {
+      throw new PathException(name + " is a map or a list, and no ID");
+    }
     String text;
     try {
       text = Objects.requireNonNull(id.toString());

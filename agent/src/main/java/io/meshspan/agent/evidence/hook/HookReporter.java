@@ -15,6 +15,12 @@ final class HookReporter implements Runnable {
   /** Lets the call make its change, and limits the samples of a method that is called often. */
   private static final long SETTLING_NANOS = 100_000_000;
 
+  /**
+   * An object that has reported nothing for this many seconds is read only this often. Reading a
+   * weak reference keeps its object alive for a concurrent collector's whole cycle.
+   */
+  private static final int DORMANT = 60;
+
   /** Counted up by a watchdog, and reset by each round. */
   final AtomicInteger polls = new AtomicInteger();
 
@@ -68,13 +74,15 @@ final class HookReporter implements Runnable {
   /** Sends the statuses that have changed, and all spans if they are due. */
   void round(boolean isDue) {
     for (Entry entry : objects.entries()) {
-      Object target = entry.get();
       Call call = entry.longest.getAndSet(null);
+      int empty = entry.emptySamples;
+      boolean isWanted = spec.isTimed() ? call != null : empty < DORMANT || empty % DORMANT == 0;
+      Object target = isWanted ? entry.get() : null;
       Attributes before = entry.last;
       Instant now = Instant.now(); // before the sample, so that a pause makes no old state look new
       long nanos = System.nanoTime();
-      boolean isWanted = target != null && (call != null || !spec.isTimed());
-      Attributes sample = isWanted ? sampler.sample(target).orElse(null) : null;
+      Attributes sample = target == null ? null : sampler.sample(target).orElse(null);
+      entry.emptySamples = sample != null ? 0 : entry.emptySamples + (isDue ? 1 : 0);
       entry.last = sample;
       if (sample != null && (isDue || !sample.equals(before))) {
         Instant start = call == null ? now : now.plusNanos(call.start() - nanos);

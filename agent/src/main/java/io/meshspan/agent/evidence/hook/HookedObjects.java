@@ -34,6 +34,9 @@ final class HookedObjects implements BiConsumer<Object, Object> {
     /** The last sample; null if it had nothing to report. Only for the reporter. */
     Attributes last;
 
+    /** The seconds since it last had something to report, or was called. */
+    volatile int emptySamples;
+
     Entry(Object target) {
       super(target);
     }
@@ -54,11 +57,16 @@ final class HookedObjects implements BiConsumer<Object, Object> {
       return;
     }
     Entry entry = isClosed ? null : register(receiver);
-    if (entry != null && running != null) {
-      running.set(new Call(entry, System.nanoTime(), 0));
-    } else if (entry != null && !isCalled) {
-      isCalled = true;
-      LockSupport.unpark(reporter);
+    if (running != null) { // also replaces an earlier call that has thrown
+      running.set(entry == null ? null : new Call(entry, System.nanoTime(), 0));
+    } else if (entry != null) {
+      if (entry.emptySamples > 0) {
+        entry.emptySamples = 0;
+      }
+      if (!isCalled) {
+        isCalled = true;
+        LockSupport.unpark(reporter);
+      }
     }
   }
 

@@ -34,11 +34,14 @@ final class HookSpecReader {
     Optional<SpanDescription> span =
         SpanCatalog.find(isTimed ? name.text() : name.oneOf(STATUS_SPANS));
     name.require(span.isPresent(), "a span of a built-in family, such as raft.log_flush");
+    // The agent's listener uses the JDK, so it would call itself.
+    YamlValue type = entry.get("class");
+    type.require(!type.text().matches("(java|jdk|sun)\\..*"), "a class outside the JDK");
     Map<String, Text> ids = new HashMap<>();
     entry.get("ids").fields().forEach(each -> ids.put(each.name(), template(each)));
     return new HookSpec(
         file,
-        text(entry.get("class"), NAMES, "the full name of a class, such as com.example.Node"),
+        text(type, NAMES, "the full name of a class, such as com.example.Node"),
         span.orElseThrow(),
         methods.items().stream().map(each -> text(each, "[\\w$]+", "a method's name")).toList(),
         isTimed,

@@ -50,6 +50,7 @@ final class HookCheckTest {
           ', values: {LEADING: leader, FOLLOWING: follower}' | '' | 11 | values is missing
           absent: none | values: {a: b} | 12 | raft.leader.id is no enumeration
           raft.group.id | password | 15 | the key "password" is ignored. Allowed: raft.term
+          io.meshspan.agent.evidence.hook.Replica | java.util.ArrayList | 3 | a class outside the JDK
           hook.Replica | hook.Replika | 3 | the class path has no class
           elect | select | 5 | has no instance method select; the nearest is elect
           closed | close | 7 | has no field close; the nearest is closed

@@ -4,6 +4,7 @@ import static io.opentelemetry.api.common.AttributeKey.longKey;
 import static io.opentelemetry.api.common.AttributeKey.stringArrayKey;
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.agent.evidence.MethodTap;
 import io.meshspan.agent.evidence.hook.Replica.Peer;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -85,6 +87,32 @@ final class HookReporterTest implements HookHost, SpanExporter {
                 .build());
     assertThat(spans.get(0).getName()).isEqualTo("raft.status");
     assertThat(spans.get(0).getEndEpochNanos()).isEqualTo(spans.get(0).getStartEpochNanos());
+  }
+
+  @Test
+  void aMapIsNeverSent() throws IOException {
+    replica.group = Map.of("password", "secret");
+    HookReporter reporter = reporter(Replica.PROFILE);
+
+    assertThatThrownBy(() -> reporter.round(true)).hasMessageContaining("needs a single value");
+    assertThat(spans).isEmpty();
+  }
+
+  @Test
+  void anObjectThatStoppedLongAgoIsReadAgainAfterACall() throws IOException {
+    HookReporter reporter = reporter(Replica.PROFILE);
+    replica.closed.set(true);
+    for (int second = 0; second < 70; second++) {
+      reporter.round(true);
+    }
+    replica.closed.set(false);
+    reporter.round(true);
+    assertThat(spans).isEmpty();
+
+    objects.accept(replica, null);
+    reporter.round(true);
+
+    assertThat(spans).hasSize(1);
   }
 
   @Test
