@@ -98,7 +98,7 @@ final class OwnFamilyIT extends UsersBuild {
         .contains("Tests run: 4, Failures: 0");
     awaitFinding("node-3 cannot write its log");
     assertThat(Installation.get(offset, "/api/meshspan/findings"))
-        .doesNotContain("No value has been chosen", "paxos-two-values");
+        .doesNotContain("No value has been chosen", "has more than one value");
     assertThat(Installation.get(offset, "/api/meshspan/lint")).contains("\"problems\":[]");
 
     run(maven("test", "exec:java", "-Dslots=20", "-Dbug", "-Dmaven.test.failure.ignore"));
