@@ -96,6 +96,20 @@ final class RepeatedErrorsTest {
     assertThat(alerts()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"250, 0", "400, 1"})
+  void aRestartedNodeMayMissAPeerUntilThatIsBack(int missedUntil, int alerts) {
+    jvms = new Jvms();
+    jvms.run("store-1", -3600, 100);
+    restart("store-1", 100, 2);
+    jvms.run("store-2", -3600, 110);
+    restart("store-2", 110, 140);
+    jvms.run("store-3", -3600, 600);
+    jvms.log("store-1", "error", REFUSED, 111, missedUntil);
+
+    assertThat(alerts()).hasSize(alerts);
+  }
+
   @Test
   void aPeerThatHasLeftInOrderIsNoHarmUnlessWorkFails() {
     jvms = Jvms.ofReplicas();

@@ -165,9 +165,7 @@ final class RepeatedErrors {
         || PROVOKED.matcher(report.quoted()).find()) {
       return false;
     }
-    boolean isAboutPeer =
-        message.traits().isAboutConnection() || ABOUT_PEER.matcher(report.quoted()).find();
-    if (isAboutPeer && !isOfStart(message) && followsStopOfPeer(message, all)) {
+    if (isAboutPeer(message) && !isOfStart(message) && followsStopOfPeer(message, all)) {
       return false;
     }
     // Traced requests show whether a new version works.
@@ -175,6 +173,11 @@ final class RepeatedErrors {
         || (!message.node().showsWork()
             && hasException(message)
             && message.rate() >= MIN_RATE_AFTER_START);
+  }
+
+  private static boolean isAboutPeer(WatchedMessage message) {
+    return message.traits().isAboutConnection()
+        || ABOUT_PEER.matcher(message.report().quoted()).find();
   }
 
   private static boolean isOfStart(WatchedMessage message) {
@@ -206,6 +209,9 @@ final class RepeatedErrors {
     long from = since;
     if (service.isAtStop(since) || service.isAtStart(since)) {
       from = Math.max(since, service.restartsOverAt(since, Launch.STARTING, AFTER_STOP));
+    }
+    if (isAboutPeer(message)) {
+      from = Math.max(from, service.absenceOverAt(since, time));
     }
     if (message.traits().isSymptom() && isOfStart(message)) {
       from = Math.max(from, firstStart + WatchedMessage.COLD_START);

@@ -190,12 +190,14 @@ public final class ServiceEvidence {
     long calm =
         Math.max(
             since, Math.max(latest(starts, until) + joining(), latest(stops, until) + JOINING));
+    return Math.max(Math.max(calm, absenceOverAt(since, time)), restartedAt + joining());
+  }
+
+  /** While a member is away, {@code time}. Only in a rolling restart may it have left later. */
+  long absenceOverAt(long since, long time) {
     boolean isRolling = restartedAt + joining() > since;
-    long awayAt = latest(absences, isRolling ? Long.MAX_VALUE : until);
-    if (awayAt + JOINING > since) {
-      calm = Math.max(calm, Math.min(time, awayAt + MAX_ABSENCE));
-    }
-    return Math.max(calm, restartedAt + joining());
+    long awayAt = latest(absences, isRolling ? Long.MAX_VALUE : since + LEAD);
+    return awayAt + JOINING > since ? Math.min(time, awayAt + MAX_ABSENCE) : NEVER;
   }
 
   /** Since when no node is joining, and no member has just left; {@code time} or later if not. */
