@@ -1,17 +1,16 @@
 package io.meshspan.agent.standalone;
 
 import io.meshspan.agent.boot.AgentLoader;
-import java.lang.instrument.ClassFileTransformer;
+import io.meshspan.agent.evidence.tap.RemovableTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.logging.Level;
 
 /** Shows each class that is loaded to a listener, and then to the installations. Thread-safe. */
-final class HookTransformer implements ClassFileTransformer {
+final class HookTransformer extends RemovableTransformer {
   private final Instrumentation instrumentation;
   private final Listener listener;
   private final LoaderBound<Installation> installations = new LoaderBound<>();
@@ -39,12 +38,10 @@ final class HookTransformer implements ClassFileTransformer {
   }
 
   @Override
-  public byte[] transform(
-      ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] bytes) {
-    if (loader == null || loader == platform || loader instanceof AgentLoader || name == null) {
+  protected byte[] weave(ClassLoader loader, String className, byte[] bytes) {
+    if (loader == null || loader == platform || loader instanceof AgentLoader) {
       return null;
     }
-    String className = name.replace('/', '.');
     try {
       listener.onClass(loader, className);
       byte[] result = null;
@@ -80,7 +77,7 @@ final class HookTransformer implements ClassFileTransformer {
 
   /** Removes this transformer, and gives all classes their original bytecode. */
   void restore() throws UnmodifiableClassException {
-    instrumentation.removeTransformer(this);
+    removeFrom(instrumentation);
     List<Installation> all = installations();
     retransform(type -> all.stream().anyMatch(each -> each.appliesTo(type)));
     installations.clear();

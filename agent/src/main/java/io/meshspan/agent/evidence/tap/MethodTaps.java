@@ -1,10 +1,8 @@
 package io.meshspan.agent.evidence.tap;
 
 import io.meshspan.agent.evidence.MethodTap;
-import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -54,7 +52,7 @@ public final class MethodTaps {
     if (transformer == null) {
       return;
     }
-    instrumentation.removeTransformer(transformer);
+    transformer.removeFrom(instrumentation);
     retransform(tappedClasses());
     try {
       transformer.bridge.disconnect();
@@ -106,7 +104,7 @@ public final class MethodTaps {
     }
   }
 
-  private final class Transformer implements ClassFileTransformer {
+  private final class Transformer extends RemovableTransformer {
     private final TapBridge bridge;
 
     Transformer(TapBridge bridge) {
@@ -114,13 +112,8 @@ public final class MethodTaps {
     }
 
     @Override
-    public byte[] transform(
-        ClassLoader loader,
-        String name,
-        Class<?> redefined,
-        ProtectionDomain domain,
-        byte[] bytes) {
-      if (name == null || !classNames.contains(name.replace('/', '.'))) {
+    protected byte[] weave(ClassLoader loader, String className, byte[] bytes) {
+      if (!classNames.contains(className)) {
         return null;
       }
       try {

@@ -35,6 +35,11 @@ final class MethodTapsTest {
   }
 
   @Test
+  void aClassThatIsStillLoadingIsRestoredToo() throws Exception {
+    assertThat(run("loading")).containsExactly("woven", "original");
+  }
+
+  @Test
   void theFirstCallIsSeenOnAFullHeap() throws Exception {
     assertThat(run("heap")).containsExactly("[137, 137]");
   }

@@ -45,6 +45,7 @@ public final class TappedProgram {
       case "versions" -> callEachVersion();
       case "returns" -> failAtEachReturn();
       case "remove" -> removeAndInstallAgain();
+      case "loading" -> removeWhileAClassIsLoading();
       default -> callOnAFullHeap();
     }
   }
@@ -87,26 +88,51 @@ public final class TappedProgram {
     }
   }
 
-  private static void printWhetherWoven() throws Exception {
-    ClassFileTransformer reader =
-        new ClassFileTransformer() {
+  /** The class is woven, and its loader then stalls at its interface while the taps are removed. */
+  private static void removeWhileAClassIsLoading() throws Exception {
+    MethodTaps taps = install(new MethodTap(TARGET, "sum", "(", (self, values) -> {}));
+    Thread removal = new Thread(taps::remove);
+    byte[] bytes = targetFile(61);
+    ClassLoader loader =
+        new ClassLoader(null) {
           @Override
-          public byte[] transform(
-              ClassLoader loader,
-              String name,
-              Class<?> type,
-              ProtectionDomain domain,
-              byte[] bytes) {
-            if (type == Runtime.class) {
-              String text = new String(bytes, StandardCharsets.ISO_8859_1);
-              System.out.println(text.contains("MeshspanTaps") ? "woven" : "original");
+          public synchronized Class<?> loadClass(String name) throws ClassNotFoundException {
+            if (name.equals(IntUnaryOperator.class.getName())) {
+              removal.start();
+              while (removal.isAlive() && removal.getState() != Thread.State.BLOCKED) {
+                Thread.onSpinWait();
+              }
             }
-            return null;
+            return name.equals(TARGET) && findLoadedClass(name) == null
+                ? defineClass(name, bytes, 0, bytes.length)
+                : super.loadClass(name);
           }
         };
+    instrumentation.addTransformer(reader(TARGET, loader), true);
+    loader.loadClass(TARGET);
+    removal.join();
+  }
+
+  private static void printWhetherWoven() throws Exception {
+    ClassFileTransformer reader = reader(Runtime.class.getName(), null);
     instrumentation.addTransformer(reader, true);
     instrumentation.retransformClasses(Runtime.class);
     instrumentation.removeTransformer(reader);
+  }
+
+  /** Prints the state of a class whenever that is loaded or retransformed. */
+  private static ClassFileTransformer reader(String className, ClassLoader owner) {
+    return new ClassFileTransformer() {
+      @Override
+      public byte[] transform(
+          ClassLoader loader, String name, Class<?> type, ProtectionDomain domain, byte[] bytes) {
+        if (loader == owner && className.replace('.', '/').equals(name)) {
+          String text = new String(bytes, StandardCharsets.ISO_8859_1);
+          System.out.println(text.contains("MeshspanTaps") ? "woven" : "original");
+        }
+        return null;
+      }
+    };
   }
 
   private static void callOnAFullHeap() throws Exception {
