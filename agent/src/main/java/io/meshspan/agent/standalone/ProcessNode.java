@@ -83,7 +83,8 @@ final class ProcessNode implements EvidenceHost {
     if (!hasReadProfiles && !hasFailed && !program().isServer()) {
       hasReadProfiles = true;
       String main = Program.mainClassOf(JvmLaunch.current().program());
-      var profiles = Profiles.loadFor(main, setting(Profiles.SETTING), this::warnOfProfile);
+      // With a mistake, the process may never become a node, and start its counters.
+      var profiles = Profiles.loadFor(main, setting(Profiles.SETTING), line -> warn(line, null));
       profiled = program().namedBy(profiles, main);
     }
     Optional<String> system = host.awaited().system(program());
@@ -310,10 +311,5 @@ final class ProcessNode implements EvidenceHost {
     if (failure != null || warnings.add(message)) { // counters and hooks read the profiles too
       host.warn(message, failure);
     }
-  }
-
-  /** Does not wait for the counters: with a mistake, the process may never become a node. */
-  private void warnOfProfile(String mistake) {
-    warn(mistake, null);
   }
 }

@@ -1,10 +1,12 @@
 package io.meshspan.diagnosis;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,18 @@ final class SplitBrainTest {
     assertThat(Scene.seconds(split.foundAt())).isBetween(75.0, 78.0);
     assertThat(Scene.seconds(split.until().orElseThrow())).isBetween(118.0, 121.0);
     assertThat(group.figures()).containsExactly("3/3", "cache a");
+  }
+
+  @Test
+  void aSplitIsFoundAmongMoreMembersThanAreReadOfAList() {
+    String many =
+        IntStream.range(0, 150).mapToObj(i -> Character.toString(0x4E00 + i)).collect(joining());
+    group.start("cache", many);
+    group.view(0, 20, many);
+    group.view(20, 45, many.substring(0, 110));
+    group.view(20, 45, many.substring(110));
+
+    assertThat(group.incidents()).containsExactly("split-brain (very likely)");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.meshspan.query.protocols;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import io.meshspan.model.consumers.SpanFields;
@@ -39,21 +38,13 @@ final class ViewRoles {
   /** Roles such as {@code coordinator, 3 members}. They name the group if a mesh has several. */
   static Map<NodeKey, List<String>> of(List<Activity> activities) {
     Map<NodeKey, List<String>> roles = new HashMap<>();
-    activities.stream()
-        .filter(each -> each.is(Activity.VIEW))
-        .collect(
-            groupingBy(
-                each -> each.node().mesh(),
-                groupingBy(each -> each.type().group(), TreeMap::new, toList())))
-        .values()
-        .forEach(
-            groups ->
-                groups.forEach(
-                    (name, views) ->
-                        add(
-                            views,
-                            groups.size() > 1 && !name.isEmpty() ? " of " + name : "",
-                            roles)));
+    var views = activities.stream().filter(each -> each.is(Activity.VIEW));
+    for (List<Activity> ofMesh : views.collect(groupingBy(it -> it.node().mesh())).values()) {
+      var groups = new TreeMap<>(ofMesh.stream().collect(groupingBy(it -> it.type().group())));
+      groups.forEach(
+          (name, all) ->
+              add(all, groups.size() > 1 && !name.isEmpty() ? " of " + name : "", roles));
+    }
     return roles;
   }
 

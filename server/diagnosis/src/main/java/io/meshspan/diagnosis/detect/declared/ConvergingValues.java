@@ -179,15 +179,9 @@ final class ConvergingValues implements Comparison {
             senders.since.put(number, since.getAsLong());
             List<ReportedValue> values = all.stream().map(each -> each.last).toList();
             long until = values.stream().mapToLong(ReportedValue::end).max().orElseThrow();
+            long start = since.getAsLong();
             found.add(
-                new Violation(
-                    group.findingKey,
-                    group,
-                    values,
-                    senders.latest,
-                    since.getAsLong(),
-                    until,
-                    true));
+                new Violation(group.findingKey, group, values, senders.latest, start, until, true));
           }
         });
     return !clusters.isEmpty();

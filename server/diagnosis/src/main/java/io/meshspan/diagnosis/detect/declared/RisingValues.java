@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.detect.declared;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
@@ -59,16 +60,11 @@ final class RisingValues implements Comparison {
         return;
       }
       if (number < peak.number && (isSameProcess || invariant.isDurable())) {
+        FindingKey finding = value.node().findingKey(kind);
+        List<ReportedValue> both = List.of(earlier, value);
         pending.putIfAbsent(
             value.node(),
-            new Violation(
-                value.node().findingKey(kind),
-                key.group(),
-                List.of(earlier, value),
-                report,
-                value.end(),
-                value.end(),
-                true));
+            new Violation(finding, key.group(), both, report, value.end(), value.end(), true));
       }
     }
     peak.value = value;

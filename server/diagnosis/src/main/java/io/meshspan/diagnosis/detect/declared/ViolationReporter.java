@@ -12,6 +12,7 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
@@ -124,24 +125,18 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
     String texts =
         sides.stream().limit(MAX_SIDES).map(this::textOf).collect(Collectors.joining("; "));
     int more = sides.size() - MAX_SIDES;
-    List<?> subjects = violation.findingKey().subjects();
-    return new DeclaredSentence(
-            kind,
-            violation.example(),
-            Map.of(
-                "subject",
-                violation.findingKey().subjects().get(subjects.size() - 1).text(),
+    List<Subject> subjects = violation.findingKey().subjects();
+    Map<String, Object> words =
+        Map.ofEntries(
+            Map.entry("subject", subjects.get(subjects.size() - 1).text()),
+            Map.entry(
                 "nodes",
-                sides.stream().flatMap(List::stream).map(it -> it.node()).distinct().toList(),
-                "lasted",
-                Duration.ofNanos(violation.until() - violation.since()),
-                "first",
-                first,
-                "peak",
-                first,
-                "sides",
-                more > 0 ? texts + "; and " + more + " more" : texts))
-        .statement();
+                sides.stream().flatMap(List::stream).map(it -> it.node()).distinct().toList()),
+            Map.entry("lasted", Duration.ofNanos(violation.until() - violation.since())),
+            Map.entry("first", first),
+            Map.entry("peak", first),
+            Map.entry("sides", more > 0 ? texts + "; and " + more + " more" : texts));
+    return new DeclaredSentence(kind, violation.example(), words).statement();
   }
 
   /** For example {@code node-1 and node-2 report node-1}. */

@@ -63,17 +63,11 @@ public final class GroupViews implements Rule {
     }
     views.put(key, view, now);
     if (previous != null && coordinatorOf(view).equals(Optional.of(node))) {
-      coordinatorOf(previous)
-          .filter(deposed -> !deposed.equals(node))
-          .map(
-              deposed ->
-                  new Takeover(
-                      deposed,
-                      node,
-                      Sentence.NEW_COORDINATOR.with(deposed, node).text(),
-                      view.end(),
-                      now))
-          .ifPresent(onTakeover);
+      Node deposed = coordinatorOf(previous).orElse(node);
+      if (!deposed.equals(node)) {
+        String sentence = Sentence.NEW_COORDINATOR.with(deposed, node).text();
+        onTakeover.accept(new Takeover(deposed, node, sentence, view.end(), now));
+      }
     }
   }
 
