@@ -37,7 +37,8 @@
           <!-- The oldest Kotlin that can use the library. -->
           <languageVersion>2.2</languageVersion>
           <apiVersion>2.2</apiVersion>
-          <!-- A daemon would outlive the build. -->
+          <!-- A daemon would outlive the build. Without one, the compiler needs the system property idea.config.path.
+               It sets that itself, but may lose it in a parallel build, so .mvn/jvm.config has it too. -->
           <useDaemon>false</useDaemon>
         </configuration>
         <executions>
