@@ -13,6 +13,9 @@ import java.util.Map;
  * transformation, and a retransformation in between would miss it. Thread-safe.
  */
 public abstract class RemovableTransformer implements ClassFileTransformer {
+  /** A loader that hangs must not hold up the JVM's attach thread, which also serves jcmd. */
+  private static final long LOADING_LIMIT_MILLIS = 5_000;
+
   private final ClassLoader platform = ClassLoader.getPlatformClassLoader();
   private final List<Map.Entry<String, WeakReference<ClassLoader>>> changed = new ArrayList<>();
   private boolean isRemoved;
@@ -44,6 +47,17 @@ public abstract class RemovableTransformer implements ClassFileTransformer {
   /** Changes no more classes, and waits until the JVM lists all that it has changed. */
   public final void removeFrom(Instrumentation instrumentation) {
     instrumentation.removeTransformer(this);
+    Thread waiter = new Thread(null, this::awaitDefinitions, "meshspan-detach", 0, false);
+    waiter.setDaemon(true);
+    waiter.start();
+    try {
+      waiter.join(LOADING_LIMIT_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void awaitDefinitions() {
     for (var each : close()) {
       try {
         Class.forName(each.getKey(), false, each.getValue().get());

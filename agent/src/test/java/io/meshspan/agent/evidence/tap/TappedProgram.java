@@ -99,7 +99,7 @@ public final class TappedProgram {
           public synchronized Class<?> loadClass(String name) throws ClassNotFoundException {
             if (name.equals(IntUnaryOperator.class.getName())) {
               removal.start();
-              while (removal.isAlive() && removal.getState() != Thread.State.BLOCKED) {
+              while (removal.isAlive() && removal.getState() != Thread.State.TIMED_WAITING) {
                 Thread.onSpinWait();
               }
             }
