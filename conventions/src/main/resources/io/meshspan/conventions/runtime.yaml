@@ -1452,7 +1452,7 @@ groups:
     stability: development
     role: harm
     severity: warning
-    follows: [crash, downtime, latency, errors, pressure]
+    follows: [crash, downtime, isolation, no-consensus, latency, errors, pressure]
     precision: 15
     title: Job stopped
     brief: A job that ran on a timer no longer runs, hangs, or keeps failing.

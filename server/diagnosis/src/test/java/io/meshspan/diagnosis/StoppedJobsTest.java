@@ -69,6 +69,21 @@ final class StoppedJobsTest {
   }
 
   @Test
+  void aJobThatFailsWhileItsNodeHasNoLeaderBelongsToThatIncident() {
+    GroupMembers group = new GroupMembers();
+    group.start("store", "abc");
+    group.raft(0, 200, "orders", "abc", 1, "a");
+    group.raft(200, 400, "orders", "abc", 1, "");
+    for (int at = 10; at < 200; at += 2) {
+      group.scene.span("c", "Shipments.dispatch", at).lasting(0.05).add();
+    }
+    group.scene.span("c", "Shipments.dispatch", 200).lasting(5).failing("no leader").add();
+
+    assertThat(group.incidents()).singleElement().asString().matches("no-leader .* < stopped-job");
+    assertThat(group.only("stopped-job").report().sentence()).contains("Its last run failed");
+  }
+
+  @Test
   void anOutageDoesNotBecomeTheBaseline() {
     jvms.run("store-1", 0, 600);
     runs("store-1", 2, 10, 200);

@@ -173,7 +173,7 @@ public enum Sentence {
   HANGING_REQUESTS("{0} requests of {1} on {2} have not ended, the oldest after {3}."),
   JOB_STOPPED("{0} on {1} has not completed for {2}; its longest interval was {3}.{4}{5}"),
   UNTRACED_JOB("The job that begins with {0}"),
-  JOB_FAILED(" Its last {0} runs failed{1}."),
+  JOB_FAILED(" Its last {0} failed{1}."),
   JOBS_TOO(" Also overdue: {0}."),
   JOB_HANGS("A run of {0} on {1} hangs {2}."),
   LIMIT_THE_JOB("Set a timeout on the call in which {0} hangs.{1}"),

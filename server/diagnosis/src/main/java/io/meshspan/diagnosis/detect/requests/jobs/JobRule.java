@@ -221,7 +221,8 @@ public final class JobRule implements Rule {
             Duration.ofNanos(named.longestGap()),
             failing.isPresent()
                 ? Sentence.JOB_FAILED.with(
-                    named.failures, named.error.isEmpty() ? "" : ": " + Texts.code(named.error))
+                    named.failures == 1 ? "run" : named.failures + " runs",
+                    named.error.isEmpty() ? "" : ": " + Texts.code(named.error))
                 : "",
             others.isEmpty() ? "" : Sentence.JOBS_TOO.with(others));
     reporter.report(
