@@ -35,8 +35,11 @@ public final class Spelling {
 
   /** The name that is at most two edits away; one edit for a short name. */
   public static Optional<String> nearest(String typed, Collection<String> names) {
+    return nearest(typed, names, typed.length() > 4 ? 2 : 1);
+  }
+
+  public static Optional<String> nearest(String typed, Collection<String> names, int maxEdits) {
     String lower = typed.toLowerCase(Locale.ROOT);
-    int maxEdits = lower.length() > 4 ? 2 : 1;
     return names.stream()
         .filter(each -> Math.abs(each.length() - lower.length()) <= maxEdits)
         .filter(each -> each.length() <= MAX_QUOTED && distance(lower, each) <= maxEdits)

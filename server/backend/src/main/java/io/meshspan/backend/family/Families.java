@@ -77,7 +77,11 @@ public final class Families {
     if (dot > 0 && ids.contains(span.name().substring(0, dot))) {
       violations.accept(
           new Violation(
-              Violation.Type.UNDECLARED_NAME, "", () -> "the family declares no such span"));
+              Violation.Type.UNDECLARED_NAME,
+              "",
+              () ->
+                  "the family declares no such span"
+                      + SpanSchema.suggestion(span.name(), spans.keySet())));
     }
     return false;
   }

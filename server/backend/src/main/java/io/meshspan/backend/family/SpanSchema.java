@@ -1,6 +1,7 @@
 package io.meshspan.backend.family;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.meshspan.conventions.yaml.Spelling;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
@@ -8,6 +9,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -96,9 +98,22 @@ record SpanSchema(
             new Violation(
                 Violation.Type.UNDECLARED_NAME,
                 event.name(),
-                () -> "the span declares no event " + event.name()));
+                () ->
+                    "the span declares no event "
+                        + event.name()
+                        + suggestion(event.name(), events)));
       }
     }
+  }
+
+  /** Only the part after the family counts, or any two short names would seem alike. */
+  static String suggestion(String wrong, Collection<String> names) {
+    String family = wrong.substring(0, wrong.indexOf('.') + 1);
+    List<String> own = names.stream().filter(it -> it.startsWith(family)).sorted().toList();
+    return Spelling.find(wrong, own)
+        .or(() -> Spelling.nearest(wrong, own, Math.max(1, (wrong.length() - family.length()) / 3)))
+        .map(name -> "; did you mean " + name + "?")
+        .orElse("");
   }
 
   private void check(List<Attribute> sent, boolean hasTypes, Consumer<Violation> violations) {
@@ -111,7 +126,10 @@ record SpanSchema(
             new Violation(
                 Violation.Type.UNDECLARED_NAME,
                 each.key(),
-                () -> "the family declares no attribute " + each.key()));
+                () ->
+                    "the family declares no attribute "
+                        + each.key()
+                        + suggestion(each.key(), registered.keySet())));
       }
     }
   }

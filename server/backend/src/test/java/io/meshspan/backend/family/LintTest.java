@@ -68,10 +68,28 @@ final class LintTest {
             "go: raft.election.outcome is \"victory\", but must be one of won, lost, timed_out, joined",
             "go: the required attribute raft.candidate.id is missing",
             "rust: raft.term is -1, but must be at least 0",
-            "rust: the family declares no attribute raft.votes",
+            "rust: the family declares no attribute raft.votes; did you mean raft.voters?",
             "rust: the span kind is PRODUCER, but must be INTERNAL",
             "rust: the family declares no such span");
     assertThat(lint.report().spansChecked()).isEqualTo(3);
+  }
+
+  @Test
+  void suggestsTheNearestNameOfTheSameFamily() {
+    lint.observe(
+        List.of(
+            span("py", "dao.proposal_creation", 0).build(),
+            span("py", "raft.leaderElection", 0).build(),
+            span("py", "fl.fit", 0).build(),
+            election("py", TERM, CANDIDATE, Attribute.of("raft.vote.received", "2"))));
+
+    assertThat(lines(lint.report()))
+        .containsExactlyInAnyOrder(
+            "py: the family declares no such span; did you mean dao.proposal_create?",
+            "py: the family declares no such span; did you mean raft.leader_election?",
+            "py: the family declares no such span",
+            "py: the family declares no attribute raft.vote.received; did you mean"
+                + " raft.votes.received?");
   }
 
   @Test
