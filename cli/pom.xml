@@ -164,6 +164,7 @@
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/native/lib/*.a</exclude>
                     <exclude>META-INF/jandex.idx</exclude>
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>parquet.thrift</exclude>
                     <exclude>**/*.proto</exclude>
                   </excludes>

@@ -4,6 +4,7 @@ import io.meshspan.codegen.GeneratedFile;
 import io.meshspan.codegen.OutputFolder;
 import io.meshspan.codegen.java.OwnSources;
 import io.meshspan.codegen.json.WeaverRegistry;
+import io.meshspan.codegen.python.PythonNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
             + " replaced or deleted; other files are left alone.",
     footer = {
       "  meshspan generate --families families --package com.example --out generated",
+      "  meshspan generate --language python --out .",
       "  meshspan generate --families families --weaver --out model"
     })
 public final class GenerateCommand implements Callable<Integer> {
@@ -36,6 +38,14 @@ public final class GenerateCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description = "The Java package, which gets a subpackage for each family.")
   private String javaPackage;
+
+  @Option(
+      names = "--language",
+      paramLabel = "NAME",
+      description =
+          "java, the default, or python. For Python, writes the names and enum values of the"
+              + " built-in families and yours to the module meshspan_names.py.")
+  private String language;
 
   @Option(
       names = "--weaver",
@@ -55,20 +65,34 @@ public final class GenerateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (isForWeaver && javaPackage != null) {
-      throw new ParameterException(
-          spec.commandLine(), "--weaver writes no Java; leave out --package");
-    }
-    if (!isForWeaver && (javaPackage == null || !families.isSet())) {
-      throw new ParameterException(
-          spec.commandLine(), "generating Java needs --families and --package");
-    }
-    List<GeneratedFile> files =
-        isForWeaver
-            ? WeaverRegistry.of(families.registry())
-            : OwnSources.of(families.registry(), javaPackage);
+    List<GeneratedFile> files = generate();
     OutputFolder.update(out, files);
-    spec.commandLine().getOut().printf("Generated %s files in %s.%n", files.size(), out).flush();
+    String what = files.size() == 1 ? files.get(0).path() : files.size() + " files";
+    spec.commandLine().getOut().printf("Generated %s in %s.%n", what, out).flush();
     return 0;
+  }
+
+  private List<GeneratedFile> generate() throws IOException {
+    if (isForWeaver) {
+      require(javaPackage == null, "--weaver writes no Java; leave out --package");
+      require(language == null, "--weaver is for any language; leave out --language");
+      return WeaverRegistry.of(families.registry());
+    }
+    if ("python".equalsIgnoreCase(language)) {
+      require(javaPackage == null, "--package is only for Java; leave it out");
+      return List.of(PythonNames.of(families.registry()));
+    }
+    require(
+        language == null || language.equalsIgnoreCase("java"),
+        "--language must be java or python; for " + language + ", use --weaver");
+    require(
+        javaPackage != null && families.isSet(), "generating Java needs --families and --package");
+    return OwnSources.of(families.registry(), javaPackage);
+  }
+
+  private void require(boolean isValid, String message) {
+    if (!isValid) {
+      throw new ParameterException(spec.commandLine(), message);
+    }
   }
 }

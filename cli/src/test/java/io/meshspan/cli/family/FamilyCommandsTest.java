@@ -164,6 +164,22 @@ final class FamilyCommandsTest {
     assertThat(folder.resolve("out")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --language=go     | --families=. | must be java or python; for go, use --weaver
+      --language=python | --package=a  | --package is only for Java
+      --language=python | --weaver     | leave out --language
+      """)
+  void generateRefusesOptionsOfDifferentLanguages(String first, String second, String error) {
+    CommandOutput output = CommandOutput.of("generate", first, second, "--out=" + folder);
+
+    assertThat(output.err()).contains(error);
+    assertThat(output.exitCode()).isEqualTo(2);
+  }
+
   @Test
   void aFamilysRuleMayReadUndeclaredSpansAndSaysIfTheyNeverArrive() throws IOException {
     String yaml = Files.readString(Path.of(GeneratedCodeTest.FAMILIES, "dht.yaml"));

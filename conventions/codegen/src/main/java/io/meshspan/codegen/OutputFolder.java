@@ -54,11 +54,17 @@ public final class OutputFolder {
     // Only in the subfolders that these files use: the others may belong to another run.
     Set<Path> subfolders =
         files.stream().map(file -> Path.of(file.path()).getName(0)).collect(Collectors.toSet());
-    try (Stream<Path> existing = Files.walk(folder)) {
+    deleteUnwanted(folder, 1, wanted, marker);
+    for (Path each : subfolders) {
+      deleteUnwanted(folder.resolve(each), Integer.MAX_VALUE, wanted, marker);
+    }
+  }
+
+  private static void deleteUnwanted(Path root, int depth, Set<Path> wanted, String marker)
+      throws IOException {
+    try (Stream<Path> existing = Files.walk(root, depth)) {
       for (Path path : existing.filter(Files::isRegularFile).toList()) {
-        Path relative = folder.relativize(path);
-        boolean isOurs = relative.getNameCount() == 1 || subfolders.contains(relative.getName(0));
-        if (isOurs && !wanted.contains(path) && hasMarker(path, marker)) {
+        if (!wanted.contains(path) && hasMarker(path, marker)) {
           Files.delete(path);
         }
       }
