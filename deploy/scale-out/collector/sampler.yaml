@@ -55,6 +55,8 @@ processors:
             - span.name == "replication.table_status"
             - span.name == "mesh.node_discovery"
             - span.name == "mesh.view"
+            - span.name == "crdt.status"
+            - span.name == "ledger.status"
             - span.name == "consumer_group.status"
             - span.name == "consumer_group.log_status"
             - span.name == "consumer_group.member_change"
@@ -85,6 +87,8 @@ processors:
             - span.attributes["mape_k.cycle.outcome"] == "failed"
             - span.attributes["mape_k.repeat.count"] > 9
             - span.name == "mape_k.backlog"
+            - span.attributes["mape_k.actions.executed"] > 0
+            - span.attributes["ledger.merkle.valid"] == false
             - span.attributes["spiffe.handshake.outcome"] == "expired"
             - span.attributes["spiffe.handshake.outcome"] == "not_yet_valid"
             - span.attributes["spiffe.handshake.outcome"] == "untrusted"

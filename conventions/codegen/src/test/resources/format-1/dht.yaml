@@ -82,6 +82,7 @@ groups:
     per_minute: 10
     per_node: true
     same: dht.cached
+    changing: dht.result
     rising: true
     evidence:
       - {span: dht.lookup, span_kind: client, attribute: dht.hops, above: 20, measure: dht.wait, urgent: true, unless: [{attribute: dht.wait, of: duration, at_least: 50%}, {attribute: dht.wait, below: 1ms}]}
@@ -96,3 +97,7 @@ view:
   - {title: Most hops, span: dht.lookup, value: dht.hops, statistic: max, findings: [dht-failed-lookups]}
   - {title: Wait per hop, span: dht.lookup, value: dht.wait, per: dht.hops, by: []}
   - {title: Found keys, span: dht.lookup, value: count, by: [dht.key], where: {attribute: dht.result, is: found}}
+  - {title: Failed, figure: true, span: dht.lookup, value: errors, statistic: mean}
+  - {title: Median, table: Keys, span: dht.lookup, value: duration, statistic: p50, by: [dht.key]}
+  - {title: Result, table: Keys, span: dht.lookup, value: dht.result, by: [dht.key]}
+  - {title: Results, span: dht.lookup, value: dht.result}

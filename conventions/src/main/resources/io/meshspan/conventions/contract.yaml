@@ -104,6 +104,30 @@ groups:
         min: 0
         examples: [3120]
         stability: development
+      - id: contract.caller
+        type: string
+        strict: hash
+        brief: Account that signed the transaction. Set it on the outermost call.
+        examples: ["0x3C44CdDdB6a900fa2b585dd299e03d12FA4293BC"]
+        sensitive: true
+        stability: development
+      - id: contract.transaction.id
+        type: string
+        strict: hash
+        brief: ID of the transaction that makes the call.
+        examples: [5c504ed4]
+        java: transactionId
+        stability: development
+      - id: contract.result.hash
+        type: string
+        strict: hash
+        brief: Hash of a transaction's status, gas, logs and changes of state.
+        note: >-
+          Set it on the outermost call, with `contract.transaction.id`, and only in the execution
+          that is final.
+        examples: [9f86d081]
+        java: resultHash
+        stability: development
       - id: contract.error
         type: string
         strict: hash
@@ -142,6 +166,12 @@ groups:
       - ref: contract.call.mode
         requirement_level: opt_in
       - ref: contract.name
+        requirement_level: opt_in
+      - ref: contract.caller
+        requirement_level: opt_in
+      - ref: contract.transaction.id
+        requirement_level: opt_in
+      - ref: contract.result.hash
         requirement_level: opt_in
 
   - id: span.contract.deploy
@@ -217,3 +247,17 @@ groups:
     next: Raise the gas limit that {subject} sets, or estimate gas for each call.
     evidence:
       - {span: contract.call, attribute: contract.call.outcome, is: out_of_gas}
+
+  - id: finding.diverged-call
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    explains: [ledger-fork]
+    title: Different results for one transaction
+    brief: Nodes have executed the same transaction with different results.
+    check: Compare the nodes' versions and rules, and the gas and outcome of each inner call.
+    next: Compare the versions of {nodes}, and their inner calls in the transaction's trace.
+    sentence: "{contract.function} has different results in transaction {contract.transaction.id}: {sides}."
+    evidence:
+      - {span: contract.call, unique: contract.result.hash, per: contract.transaction.id}

@@ -25,6 +25,19 @@ groups:
         brief: Key of the replicated object, if a replica holds several.
         examples: [link-table, presence]
         stability: development
+      - id: crdt.state.hash
+        type: string
+        strict: hash
+        brief: Hash of the replica's value, in which the order of elements does not count.
+        examples: [9f86d081]
+        java: stateHash
+        stability: development
+      - id: crdt.version
+        type: string
+        strict: hash
+        brief: The updates that the replica has seen, as a sorted version vector or its hash.
+        examples: ["a:4,b:7"]
+        stability: development
       - id: crdt.changes.count
         type: int
         brief: Number of elements that the merge changed; 0 if it brought nothing new.
@@ -93,6 +106,24 @@ groups:
       - ref: crdt.key
         requirement_level: recommended
 
+  - id: span.crdt.status
+    type: span
+    java: crdtStatus
+    span_kind: internal
+    stability: development
+    brief: A replica's state, reported about every ten seconds.
+    note: It has no duration. With many keys, report a sample that is the same on all nodes.
+    source: >-
+      Shapiro, Preguiça, Baquero & Zawirski, Conflict-free Replicated Data Types, SSS 2011, strong
+      eventual consistency
+    attributes:
+      - ref: crdt.state.hash
+        requirement_level: required
+      - ref: crdt.key
+        requirement_level: recommended
+      - ref: crdt.version
+        requirement_level: recommended
+
   - id: metric.crdt.replication.lag
     type: metric
     metric_name: crdt.replication.lag
@@ -101,3 +132,37 @@ groups:
     stability: development
     brief: Latest measured time from a change at its origin to its merge at this replica.
     recorded: true
+
+  - id: finding.stale-crdt
+    type: finding
+    stability: development
+    role: harm
+    severity: warning
+    confidence: very_likely
+    follows: [downtime, disconnect, isolation]
+    explains: [stale-crdt]
+    builds_up: true # the replicas differ only from the next update on
+    title: Replicas do not converge
+    brief: A replica has kept its state for a minute, while another has had only different ones.
+    note: A replica that is cut off, but keeps changing its own state, is not found.
+    check: Check whether its updates are sent, arrive, and can be decoded.
+    next: Test connectivity between {nodes}, and look for failed `crdt.merge` spans.
+    sentence: "The replicas have not converged for {lasted}: {sides}."
+    evidence:
+      - {span: crdt.status, converges: crdt.state.hash, group: crdt.key}
+    for: 60s # many rounds of gossip
+    gap: 30s # three reports
+
+  - id: finding.diverged-crdt
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    explains: [diverged-crdt, stale-crdt]
+    title: CRDT replicas have diverged
+    brief: Replicas have seen the same updates, but have different states. Waiting will not help.
+    check: Check that the merge is commutative, associative and idempotent, also for equal timestamps.
+    next: Compare the software versions of {nodes}, and test the merge with updates in another order.
+    sentence: "The replicas have different states after the same updates, {crdt.version}: {sides}."
+    evidence:
+      - {span: crdt.status, unique: crdt.state.hash, per: crdt.version, group: crdt.key}

@@ -11,6 +11,20 @@ groups:
     source: >-
       OpenZeppelin Governor (IGovernor); votes: ERC-5805; clock: ERC-6372
     attributes:
+      - id: dao.id
+        type: string
+        strict: hash
+        brief: Name or address of the DAO. Set it if a cluster serves several.
+        examples: [treasury]
+        java: daoId
+        stability: development
+      - id: dao.transaction.id
+        type: string
+        strict: hash
+        brief: ID of the transaction that executes the proposal. It is the same on all nodes.
+        examples: [5c504ed4]
+        java: transactionId
+        stability: development
       - id: dao.proposal.id
         type: string
         strict: code
@@ -236,6 +250,10 @@ groups:
         requirement_level: recommended
       - ref: dao.proposal.outcome
         requirement_level: recommended
+      - ref: dao.id
+        requirement_level: opt_in
+      - ref: dao.transaction.id
+        requirement_level: opt_in
 
   - id: metric.dao.proposals
     type: metric
@@ -281,3 +299,31 @@ groups:
       {subject} cannot execute a proposal that missed its quorum or a majority: {dao.proposal.id}.
     evidence:
       - {span: dao.proposal_execute, span_kind: client, attribute: dao.proposal.outcome, is: defeated}
+
+  - id: finding.conflicting-execution
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    confidence: very_likely
+    title: Conflicting executions of a proposal
+    brief: A proposal was executed by two transactions, or has ended with different outcomes.
+    note: Failed attempts do not count, nor what clients report.
+    check: Check that an execution closes the proposal before it makes its calls.
+    next: Pause the DAO if you can, and check whether the proposal's calls took effect twice.
+    evidence:
+      - span: dao.proposal_execute
+        span_kind: internal
+        unique: dao.transaction.id
+        per: dao.proposal.id
+        group: dao.id
+        attribute: dao.proposal.outcome
+        is: executed
+        sentence: "Proposal {dao.proposal.id} was executed by more than one transaction: {sides}."
+      - span: dao.proposal_execute
+        span_kind: internal
+        unique: dao.proposal.outcome
+        per: dao.proposal.id
+        group: dao.id
+        unless: {attribute: dao.proposal.outcome, is: failed}
+        sentence: "Proposal {dao.proposal.id} has more than one outcome: {sides}."

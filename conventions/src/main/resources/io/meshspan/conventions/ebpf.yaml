@@ -313,8 +313,16 @@ groups:
       - {span: ebpf.buffer_read, attribute: ebpf.events.lost, above: 0}
 
 view:
+  - {title: Program runs, figure: true, span: ebpf.execute, value: ebpf.program.runs, statistic: sum}
+  - {title: "Run time, all programs", figure: true, span: ebpf.execute, value: ebpf.program.run_time, statistic: sum}
+  - {title: Events read, figure: true, span: ebpf.buffer_read, value: ebpf.events.count, statistic: sum}
+  - {title: Events lost, figure: true, span: ebpf.buffer_read, value: ebpf.events.lost, statistic: sum}
+  - {title: Runs, table: Programs, span: ebpf.execute, value: ebpf.program.runs, statistic: sum, by: &program [ebpf.program.name, ebpf.runtime]}
+  - {title: Time per run, table: Programs, span: ebpf.execute, value: ebpf.program.run_time, per: ebpf.program.runs, by: *program}
+  - {title: Total time, table: Programs, span: ebpf.execute, value: ebpf.program.run_time, statistic: sum, by: *program}
+  - {title: Events, table: Programs, span: ebpf.execute, value: ebpf.events.count, statistic: sum, by: *program}
   - {title: Events lost, span: ebpf.buffer_read, value: ebpf.events.lost, statistic: sum, findings: [full-buffer]}
   - {title: Events per read, span: ebpf.buffer_read, value: ebpf.events.count}
-  - {title: Program runs per report, span: ebpf.execute, value: ebpf.program.runs, by: &program [ebpf.program.name, ebpf.runtime]}
+  - {title: Program runs per report, span: ebpf.execute, value: ebpf.program.runs, by: *program}
   - {title: "Program run time, mean", span: ebpf.execute, value: ebpf.program.run_time, per: ebpf.program.runs, by: *program}
   - {title: Program events per report, span: ebpf.execute, value: ebpf.events.count, by: *program}

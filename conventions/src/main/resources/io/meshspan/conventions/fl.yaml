@@ -142,6 +142,16 @@ groups:
         brief: Hash of the transferred bytes, to compare both ends.
         examples: ["sha256:1b4f0e9851971998e732078544c96b36"]
         stability: development
+      - id: fl.global_model.hash
+        type: string
+        strict: hash
+        brief: Hash of the global model that the training starts from.
+        note: >-
+          Leave it out if clients are meant to start from different models, as in asynchronous or
+          personalized training, or if a cluster runs several jobs whose rounds have equal numbers.
+        examples: [9f86d081]
+        java: globalModelHash
+        stability: development
       - id: fl.missing.ids
         type: "string[]"
         strict: keep
@@ -169,6 +179,8 @@ groups:
         requirement_level: recommended
       - ref: fl.loss
         requirement_level: recommended
+      - ref: fl.global_model.hash
+        requirement_level: opt_in
 
   - id: span.fl.aggregation
     type: span
@@ -285,3 +297,18 @@ groups:
       {subject}'s model update in round {fl.round} is an outlier.
     evidence:
       - {span: fl.aggregation, event: fl.outlier, about: fl.client.id}
+
+  - id: finding.stale-model
+    type: finding
+    stability: development
+    role: fault
+    severity: warning
+    follows: [crash, downtime, isolation, no-consensus]
+    title: Different global models
+    brief: Clients have started one round from different global models.
+    check: Look for a client that trains on a cached model, and for a second aggregator.
+    next: Check which model the smaller side has downloaded, and whether it has replaced its old one.
+    sentence: "The clients started round {fl.round} from different global models: {sides}."
+    evidence:
+      - {span: fl.local_training, unique: fl.global_model.hash, per: fl.round}
+    keep: 30s # the next round may be right again

@@ -198,6 +198,12 @@ groups:
         brief: Hash of the block header, in hexadecimal.
         examples: ["0x9b83c12c69edb74f6c8dd5d052765c1adf940e320bd1291696e6fa07829eee71"]
         stability: development
+      - id: ledger.block.final
+        type: boolean
+        brief: Whether the protocol rules out that the block is ever replaced.
+        examples: [true]
+        java: blockFinal
+        stability: development
       - id: ledger.merkle.leaf
         type: string
         strict: hash
@@ -364,6 +370,26 @@ groups:
         requirement_level: recommended
       - ref: ledger.block.hash
         requirement_level: recommended
+      - ref: ledger.block.final
+        requirement_level: opt_in
+      - ref: ledger.chain.id
+        requirement_level: opt_in
+
+  - id: span.ledger.status
+    type: span
+    java: ledgerStatus
+    span_kind: internal
+    stability: development
+    brief: The newest block of a node's chain, reported about every five seconds.
+    note: It has no duration. A new node starts to report once it has caught up.
+    source: Ethereum Wire Protocol, Status message
+    attributes:
+      - ref: ledger.block.height
+        requirement_level: required
+      - ref: ledger.block.hash
+        requirement_level: recommended
+      - ref: ledger.chain.id
+        requirement_level: recommended
 
   - id: span.ledger.merkle_proof
     type: span
@@ -506,3 +532,56 @@ groups:
       funds.
     evidence:
       - {span: ledger.transaction_submit, attribute: ledger.transaction.rejection, is: insufficient_funds}
+
+  - id: finding.ledger-fork
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    explains: [invalid-proof, stalled-chain]
+    title: Fork of final blocks
+    brief: Nodes have different final blocks at the same height.
+    check: Compare the first blocks that differ, and the nodes' versions.
+    next: >-
+      Keep clients away from the smaller side. Back up its chain, then sync it again from the others.
+    sentence: "The chain has forked at block {ledger.block.height}: {sides}."
+    evidence:
+      - span: ledger.block_create
+        unique: ledger.block.hash
+        per: ledger.block.height
+        group: ledger.chain.id
+        attribute: ledger.block.final
+        is: "true"
+
+  - id: finding.stalled-chain
+    type: finding
+    stability: development
+    role: harm
+    severity: warning
+    confidence: very_likely
+    follows: [downtime, disconnect, isolation, no-consensus]
+    builds_up: true # the heights differ only from the next block on
+    title: Node does not follow the chain
+    brief: A node has stayed at one height for a minute, while another has been at others.
+    check: Check the peers, the disk and the log of the node with the lower height.
+    next: Keep clients away from the node with the lower height, and check its peers and its log.
+    sentence: "The nodes have been at different heights for {lasted}: {sides}."
+    evidence:
+      - {span: ledger.status, converges: ledger.block.height, group: ledger.chain.id}
+    for: 60s # a block reaches all nodes within seconds
+    gap: 30s # six reports
+
+  - id: finding.invalid-proof
+    type: finding
+    stability: development
+    role: fault
+    severity: warning
+    explains: [invalid-proof]
+    title: Invalid Merkle proof
+    brief: A Merkle proof does not lead to the root in its block's header.
+    check: Open the trace to see who has made the proof, and compare that node's block with others.
+    next: Open the trace, and compare the block of the node that made the proof with its peers'.
+    sentence: "{nodes} found an invalid Merkle proof, for leaf {ledger.merkle.leaf}."
+    about: mesh
+    evidence:
+      - {span: ledger.merkle_proof, attribute: ledger.merkle.valid, is: "false"}

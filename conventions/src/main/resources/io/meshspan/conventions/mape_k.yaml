@@ -558,6 +558,62 @@ groups:
     evidence:
       - {span: mape_k.cycle, attribute: mape_k.cycle.outcome, is: failed}
 
+  - id: finding.futile-action
+    type: finding
+    stability: development
+    role: harm
+    severity: warning
+    confidence: possible
+    follows: [crash, downtime, disconnect, isolation, latency, errors, pressure, no-consensus]
+    builds_up: true
+    title: Action keeps repeating
+    brief: An autonomic loop has repeated one action on one target for two minutes.
+    note: It is a hint, because a loop that controls a rate acts all the time by design.
+    check: Open a cycle to see the anomaly, and check whether the action addresses its cause.
+    next: Open a cycle, and fix the anomaly of {subject} by hand.
+    sentence: >-
+      {nodes} has repeated {mape_k.action.kind} on {subject} for {lasted}.
+    about: mape_k.action.target
+    about_type: resource
+    evidence:
+      - span: mape_k.execute
+        event: mape_k.action
+        attribute: mape_k.actions.executed
+        above: 0
+        and: {attribute: mape_k.action.outcome, is: succeeded}
+    same: mape_k.action.kind
+    reports: 10
+    for: 2m # longer than a restart, or a few steps of scaling
+    gap: 30s # a rarer action may be routine
+
+  - id: finding.flapping-action
+    type: finding
+    stability: development
+    role: harm
+    severity: warning
+    confidence: possible
+    follows: [crash, downtime, disconnect, isolation, latency, errors, pressure]
+    builds_up: true
+    title: Actions keep alternating
+    brief: An autonomic loop has switched ten times between actions on one target.
+    note: It is a hint, because a loop that follows a changing load does that by design.
+    check: Check whether each action triggers the other. If so, separate their thresholds.
+    next: Give the actions on {subject} separate thresholds, or a waiting time between them.
+    sentence: >-
+      {nodes} has kept switching between actions on {subject} for {lasted}, most recently to
+      {mape_k.action.kind}.
+    about: mape_k.action.target
+    about_type: resource
+    evidence:
+      - span: mape_k.execute
+        event: mape_k.action
+        attribute: mape_k.actions.executed
+        above: 0
+        and: {attribute: mape_k.action.outcome, is: succeeded}
+    changing: mape_k.action.kind
+    reports: 10 # more than the steps of an escalation
+    gap: 30s # slower changes may follow the load
+
   - id: finding.reconcile-loop
     type: finding
     stability: development

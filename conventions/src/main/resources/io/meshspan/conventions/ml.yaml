@@ -188,6 +188,8 @@ groups:
         requirement_level: recommended
       - ref: ml.evaluation.loss
         requirement_level: recommended
+      - ref: ml.model.version
+        requirement_level: recommended
 
   - id: span.ml.model_load
     type: span
@@ -288,7 +290,15 @@ groups:
       - {span: ml.training, attribute: ml.training.outcome, is: diverged}
 
 view:
-  - {title: "Inference latency, mean", span: ml.inference, value: duration, by: &model [ml.model.name, node]}
+  - {title: Inferences, figure: true, span: ml.inference, value: count}
+  - {title: "Latency, p95", figure: true, span: ml.inference, value: duration, statistic: p95}
+  - {title: Failed, figure: true, span: ml.inference, value: errors, statistic: mean}
+  - {title: Inferences, table: Models, span: ml.inference, value: count, by: &version [ml.model.name, ml.model.version]}
+  - {title: "Latency, p50", table: Models, span: ml.inference, value: duration, statistic: p50, by: *version}
+  - {title: "Latency, p95", table: Models, span: ml.inference, value: duration, statistic: p95, by: *version}
+  - {title: Failed, table: Models, span: ml.inference, value: errors, statistic: mean, by: *version}
+  - {title: Accuracy, table: Models, span: ml.evaluation, value: ml.evaluation.accuracy, by: *version}
+  - {title: "Inference latency, p95", span: ml.inference, value: duration, statistic: p95, by: &model [ml.model.name, node]}
   - {title: "Input size, max", span: ml.inference, value: ml.input.size, statistic: max, by: *model, findings: [larger-inputs, oversized-input]}
   - {title: Concurrent inferences, span: ml.inference, value: ml.inference.concurrency, statistic: max, by: *model, findings: [inference-contention]}
   - {title: Failed inferences, span: ml.inference, value: errors, by: *model}

@@ -210,6 +210,16 @@ groups:
         examples:
           - [kafka-1, kafka-2, kafka-3]
         stability: development
+      - id: raft.state.hash
+        type: string
+        strict: hash
+        brief: Hash of the state machine after it has applied the entry at `raft.commit.index`.
+        note: >-
+          Equal states must have equal hashes on every server and in every version. If it is
+          expensive, set it at every thousandth index.
+        examples: [9f86d081]
+        java: stateHash
+        stability: development
       - id: raft.commit.wait_time
         type: double
         brief: How long the leader's oldest entry that is not committed has waited.
@@ -367,6 +377,8 @@ groups:
       - ref: raft.log.flush_time
         requirement_level: recommended
       - ref: raft.protocol
+        requirement_level: opt_in
+      - ref: raft.state.hash
         requirement_level: opt_in
 
   - id: span.raft.status
@@ -677,6 +689,22 @@ groups:
         group: raft.group.id
         durable: true
         unless: {attribute: raft.role, is: observer}
+
+  - id: finding.diverged-replica
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    title: Replicas have diverged
+    brief: Servers have applied the same log, but have different states.
+    check: >-
+      Look for a state machine that reads a clock, a random number or an unordered collection, and
+      compare the servers' versions.
+    next: >-
+      Keep clients away from the smaller side. Back up its data, then rebuild it from a snapshot.
+    sentence: "The servers have different states at index {raft.commit.index}: {sides}."
+    evidence:
+      - {span: raft.commit, unique: raft.state.hash, per: raft.commit.index, group: raft.group.id}
 
   - id: finding.stalled-log
     type: finding

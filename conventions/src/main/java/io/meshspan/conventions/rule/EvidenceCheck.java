@@ -73,6 +73,7 @@ final class EvidenceCheck {
         .forEach(name -> find(subject, "about", name));
     evidence.texts("measure").forEach(name -> find(evidence, "measure", name));
     find(rule, "same", rule.text("same"));
+    find(rule, "changing", rule.text("changing"));
     checkSentence(evidence.has("sentence") ? evidence : rule);
   }
 
@@ -260,7 +261,7 @@ final class EvidenceCheck {
     }
     // Other evidence of the rule may use these keys.
     if (rule.maps("evidence").size() == 1) {
-      refuse(rule, "about about_type per_node rising spacing hint_for per_minute", key);
+      refuse(rule, "about about_type per_node changing rising spacing hint_for per_minute", key);
       refuse(rule, type == InvariantType.CONVERGES ? "reports" : "for gap same", key);
       refuse(rule, type == InvariantType.NEVER_DECREASES ? "reports" : "", key);
     }

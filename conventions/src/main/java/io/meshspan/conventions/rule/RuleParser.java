@@ -24,9 +24,9 @@ import java.util.Optional;
 public record RuleParser(
     RuleOrigin origin, Map<String, DeclaredSpan> spans, Collection<String> kinds) {
   private static final String RULE =
-      "sentence words about about_type per_node same rising confidence threshold threshold_of"
-          + " reports per_minute role severity next causes follows follows_any precision builds_up"
-          + " for spacing gap keep hint_for";
+      "sentence words about about_type per_node same changing rising confidence threshold"
+          + " threshold_of reports per_minute role severity next causes follows follows_any"
+          + " precision builds_up for spacing gap keep hint_for";
   public static final List<String> KEYS =
       keys("id type stability title brief note check evidence explains lag " + RULE);
 

@@ -80,8 +80,12 @@ final class Scene {
       return this;
     }
 
-    Draft event(String event, String key, String value) {
-      events.add(new Event(event, nanos(start), List.of(Attribute.of(key, value)), 0));
+    Draft event(String event, String... pairs) {
+      List<Attribute> all = new ArrayList<>();
+      for (int i = 0; i < pairs.length; i += 2) {
+        all.add(Attribute.of(pairs[i], pairs[i + 1]));
+      }
+      events.add(new Event(event, nanos(start), all, 0));
       return this;
     }
 

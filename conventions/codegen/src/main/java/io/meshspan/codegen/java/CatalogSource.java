@@ -173,11 +173,15 @@ final class CatalogSource {
 
   /**
    * Slow spans are left out, since tail sampling has its own rule for them. So are spans that no
-   * family declares.
+   * family declares, and those of a built-in {@code unique}: most senders do not opt in to it.
    */
   static Stream<String> tailRules(Registry registry, Stream<FindingDefinition> findings) {
+    List<String> own = registry.ownFamilies().stream().map(FamilyDefinition::id).toList();
     return findings
-        .flatMap(finding -> finding.evidence().stream())
+        .flatMap(
+            finding ->
+                finding.evidence().stream()
+                    .filter(each -> own.contains(finding.family()) || !each.containsKey("unique")))
         .filter(each -> !each.containsKey("slow"))
         .flatMap(
             each ->
@@ -202,7 +206,7 @@ final class CatalogSource {
     String attribute = evidence.getOrDefault("attribute", "").toString();
     if (evidence.containsKey("of")
         || InvariantType.of(evidence).isPresent() // a span without a value ends the last one
-        || evidence.containsKey("event")
+        || (evidence.containsKey("event") && isOfEvent(span, attribute))
         || DeclaredSpan.OF_EVERY_SPAN.containsKey(attribute)
         || !span.has(attribute)) {
       return "";
@@ -213,6 +217,12 @@ final class CatalogSource {
     return evidence.get("is") instanceof String value && value.matches("[\\w.:/-]+")
         ? "[" + attribute + "=" + value + "]"
         : "";
+  }
+
+  private static boolean isOfEvent(SpanDefinition span, String attribute) {
+    return span.events().stream()
+        .flatMap(event -> event.attributes().stream())
+        .anyMatch(use -> use.attribute().name().equals(attribute));
   }
 
   private static void renamed(JavaFile file, Registry registry) {

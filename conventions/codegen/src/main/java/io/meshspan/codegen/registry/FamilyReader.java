@@ -124,7 +124,7 @@ final class FamilyReader {
         spans,
         events,
         metrics,
-        charts.stream().flatMap(each -> ChartReader.read(each, spans, kinds).stream()).toList(),
+        ChartReader.read(charts, spans, kinds),
         source.isOwn(),
         head.at());
   }

@@ -118,7 +118,8 @@ final class FamilyFolderTest {
       causes: [latency]            | causes: [delay]              | unknown effect "delay"
       words: {dht.result:          | words: &a {b: *a, c:         | exceeds the limit of 32 levels
       above: 20                    | above: 1e999                 | above cannot be "1e999"
-      value: dht.hops              | value: dht.key               | value cannot be "dht.key"; use one of duration, count, errors, dht.hops, dht.wait
+      value: dht.hops              | value: dht.key               | statistic cannot be "max"; use one of last
+      value: dht.hops              | value: dht.hop               | did you mean dht.hops?
       attribute: dht.hops, above   | attribute: [dht.hops], above | takes one value
       span_kind: client,           | span_kind: [client],         | takes one value
       java_enum: LookupOutcome     | sensitive: true              | an outcome is a metric label
@@ -128,6 +129,8 @@ final class FamilyFolderTest {
       {span: dht.refresh_table     | {span: dht.compact           | use one of dht.lookup, dht.refresh_table
       about: dht.key               | about: key                   | unknown attribute "key"
       statistic: max               | statistic: p99               | statistic cannot be "p99"
+      {title: Result, table: Keys  | {title: R, figure: true      | by does not apply to a figure
+      p50, by: [dht.key]           | p50                          | columns differ in by; write by: [node]
       is: found}                   | is: fuond}                   | did you mean found?
       findings: [dht-failed        | findings: [dht-faild         | did you mean dht-failed-lookups?
       java_enum: LookupOutcome     | java_enum: EbpfRuntime       | duplicate Java type EbpfRuntime

@@ -25,13 +25,13 @@ class RegistryOfMeshspanTest {
                 Map.entry("mesh", 15),
                 Map.entry("spiffe", 3),
                 Map.entry("ml", 4),
-                Map.entry("ledger", 6),
+                Map.entry("ledger", 7),
                 Map.entry("dao", 4),
                 Map.entry("ebpf", 4),
                 Map.entry("fl", 4),
                 Map.entry("raft", 9),
                 Map.entry("replication", 13),
-                Map.entry("crdt", 2),
+                Map.entry("crdt", 3),
                 Map.entry("contract", 2)));
     assertThat(registry.spans()).hasSizeGreaterThanOrEqualTo(38);
   }
@@ -62,7 +62,8 @@ class RegistryOfMeshspanTest {
             .map(AttributeDefinition::name)
             .toList();
     assertThat(sensitive)
-        .containsExactlyInAnyOrder("dao.proposer", "dao.voter", "ledger.transaction.sender");
+        .containsExactlyInAnyOrder(
+            "contract.caller", "dao.proposer", "dao.voter", "ledger.transaction.sender");
   }
 
   @Test

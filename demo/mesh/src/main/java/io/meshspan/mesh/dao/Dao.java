@@ -235,8 +235,13 @@ public final class Dao {
               if (isIn(proposal, ProposalState.SUCCEEDED)) {
                 return execute(proposal, span);
               }
-              span.outcome(ProposalOutcome.DEFEATED);
-              return CompletableFuture.completedFuture(ProposalOutcome.DEFEATED);
+              // An earlier leader's execution may have just landed.
+              ProposalOutcome outcome =
+                  isIn(proposal, ProposalState.DEFEATED)
+                      ? ProposalOutcome.DEFEATED
+                      : ProposalOutcome.FAILED;
+              span.outcome(outcome);
+              return CompletableFuture.completedFuture(outcome);
             });
   }
 

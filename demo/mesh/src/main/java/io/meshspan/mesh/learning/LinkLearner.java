@@ -1,7 +1,6 @@
 package io.meshspan.mesh.learning;
 
 import io.meshspan.api.Meshspan;
-import io.meshspan.api.ml.MlAttributes;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +79,7 @@ public record LinkLearner(
       ModelEvaluation evaluation = ModelEvaluation.of(new LinearModel(weights), heldOut);
       span.evaluationAccuracy(evaluation.accuracy())
           .evaluationExamples(evaluation.examples())
-          .attribute(MlAttributes.ML_MODEL_VERSION, version)
+          .modelVersion(version)
           .attribute(ACCURACY_WITHOUT, evaluation.baselineAccuracy());
       return Optional.of(new EvaluatedModel(version, weights, heldOut, evaluation));
     }

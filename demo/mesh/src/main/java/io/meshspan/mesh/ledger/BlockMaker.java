@@ -76,7 +76,8 @@ final class BlockMaker {
       LedgerBlock block = replica.append(included, context, batch.lastIndex(), gas, run.seal());
       span.blockTransactions(included.size())
           .blockSize(BlockCodec.encode(block).size())
-          .blockHash(block.hash().toString());
+          .blockHash(block.hash().toString())
+          .blockFinal(true);
       return new Result(Optional.of(block), receipts);
     }
   }

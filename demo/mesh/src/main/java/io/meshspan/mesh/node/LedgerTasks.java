@@ -2,6 +2,7 @@ package io.meshspan.mesh.node;
 
 import io.meshspan.mesh.consensus.ReplicatedSettings;
 import io.meshspan.mesh.dao.GovernanceTask;
+import io.meshspan.mesh.ledger.BlockHeader;
 import io.meshspan.mesh.ledger.InvalidBlockException;
 import io.meshspan.mesh.ledger.Ledger;
 import io.meshspan.mesh.ledger.LedgerBlock;
@@ -37,6 +38,7 @@ final class LedgerTasks implements AutoCloseable {
   private static final Duration BLOCK_AFTER = Duration.ofMillis(1_500);
   private static final Duration GOVERN_EVERY = Duration.ofSeconds(1);
   private static final Duration PROPOSE_EVERY = Duration.ofMinutes(1);
+  private static final Duration REPORT_EVERY = Duration.ofSeconds(5);
   private static final Duration PROVE_EVERY = Duration.ofSeconds(10);
   private static final Duration AUDIT_EVERY = Duration.ofSeconds(20);
   private static final int AUDITED_BLOCKS = 8;
@@ -73,6 +75,7 @@ final class LedgerTasks implements AutoCloseable {
     LedgerWorkload work = new LedgerWorkload(context, nodeLedger, tracing, random);
     otherTasks.every(CHECK_EVERY, "catching up", this::catchUp);
     blockTasks.every(CHECK_EVERY, "cutting blocks", this::cutBlock);
+    blockTasks.every(REPORT_EVERY, "reporting the chain", this::reportStatus);
     otherTasks.atFixedRate(
         betweenTransactions, "submitting transactions", unlessHeldBack(work::submitOne));
     otherTasks.every(PROVE_EVERY, "checking a proof", this::prove);
@@ -156,6 +159,19 @@ final class LedgerTasks implements AutoCloseable {
               entry -> {
                 var unused = settings.append(entry.encode());
               });
+    }
+  }
+
+  private void reportStatus() {
+    if (ledger.isFollowing()) {
+      BlockHeader tip = ledger.tip();
+      tracing
+          .meshspan()
+          .ledger()
+          .root()
+          .ledgerStatus(tip.height())
+          .blockHash(tip.hash().toString())
+          .close();
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param aboutType the type of the subjects that attributes name, such as {@code client}
  * @param isPerNode whether the fault must last on one node
  * @param same an attribute whose change begins a new episode, or ""
+ * @param changing an attribute that must differ from that of the last report, or ""
  * @param isRising whether a falling value begins a new episode
  * @param words for each attribute, what sentences say for its values
  */
@@ -34,6 +35,7 @@ public record FindingKind(
     String aboutType,
     boolean isPerNode,
     String same,
+    String changing,
     boolean isRising,
     JsonNode words) {
 
@@ -51,8 +53,12 @@ public record FindingKind(
         Limits.of(json),
         Confidence.valueOf(json.path("confidence").asText("certain").toUpperCase(Locale.ROOT)),
         json.path("aboutType").asText("node"),
-        json.path("perNode").asBoolean() || json.has("same") || json.path("rising").asBoolean(),
+        json.path("perNode").asBoolean()
+            || json.has("same")
+            || json.has("changing")
+            || json.path("rising").asBoolean(),
         json.path("same").asText(),
+        json.path("changing").asText(),
         json.path("rising").asBoolean(),
         json.path("words"));
   }
@@ -90,7 +96,7 @@ public record FindingKind(
         entry.invariant().stream()
             .flatMap(each -> Stream.concat(Stream.of(each.attribute()), each.per().stream()));
     return Stream.concat(
-            Stream.of(tested, shown, compared, Stream.of(entry.slow(), same))
+            Stream.of(tested, shown, compared, Stream.of(entry.slow(), same, changing))
                 .flatMap(it -> it.map(List::of)),
             Stream.of(entry.about(), entry.measure()))
         .filter(

@@ -1,6 +1,7 @@
 package io.meshspan.query.protocols;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
 import io.meshspan.model.consumers.SpanFields;
@@ -41,6 +42,9 @@ public record SpanSums(
   private static final int MAX_CELLS = 20_000;
   private static final int MAX_TEXT = 200;
 
+  /** A percentile is then within 5 % of the true one. */
+  private static final int BUCKETS_PER_DOUBLING = 8;
+
   /**
    * The spans of a node that are alike. A node that has restarted has several equal series.
    *
@@ -56,8 +60,16 @@ public record SpanSums(
       Map<String, String> by,
       @Json.Entries(key = "step") Map<Integer, Step> cells) {}
 
-  /** The spans of one step, with those of {@link SumsQuery#values} that they have. */
-  public record Step(@JsonUnwrapped Cell spans, Map<String, Value> values) {}
+  /**
+   * The spans of one step, with those of {@link SumsQuery#values} that they have.
+   *
+   * @param durations null unless {@code duration} is among the values. The number of spans by
+   *     bucket; bucket n begins at 2^(n/8) ns
+   */
+  public record Step(
+      @JsonUnwrapped Cell spans,
+      Map<String, Value> values,
+      @JsonInclude(JsonInclude.Include.NON_NULL) Map<Integer, Integer> durations) {}
 
   /** The values of a numeric attribute; {@code last} is that of the newest span. */
   public record Value(
@@ -138,6 +150,10 @@ public record SpanSums(
               .computeIfAbsent(key, any -> new TreeMap<>())
               .computeIfAbsent((int) ((at - start) / step), any -> newStep());
       cell.spans().add(span);
+      if (cell.durations() != null) {
+        double doublings = Math.log((double) Math.max(1, span.durationNanos())) / Math.log(2);
+        cell.durations().merge((int) (doublings * BUCKETS_PER_DOUBLING), 1, Integer::sum);
+      }
       for (String name : query.values()) {
         double number = number(fields, name);
         if (Math.abs(number) < 1e300) { // sums stay finite
@@ -150,7 +166,10 @@ public record SpanSums(
 
     private Step newStep() {
       size++;
-      return new Step(new Cell(), new TreeMap<>());
+      return new Step(
+          new Cell(),
+          new TreeMap<>(),
+          query.values().contains("duration") ? new TreeMap<>() : null);
     }
 
     List<Series> series() {

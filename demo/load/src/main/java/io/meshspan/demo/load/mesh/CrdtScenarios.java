@@ -28,6 +28,16 @@ final class CrdtScenarios extends Scenarios {
     broadcast(node, random.oneOf(OBJECTS), 2);
   }
 
+  /** All replicas report the same state. */
+  void status() {
+    String key = random.oneOf(OBJECTS).key();
+    String hash = random.hash();
+    context.atOnce(
+        context.nodes(),
+        node ->
+            node.meshspan().crdt().crdtStatus(hash).key(key).run(span -> context.take(node, 5)));
+  }
+
   /** A broadcast that no peer forwards. */
   void broadcast(SimulatedNode node) {
     broadcast(node, random.oneOf(OBJECTS), 1);

@@ -83,6 +83,13 @@ final class LedgerScenarios extends Scenarios {
     }
   }
 
+  /** All nodes report the same height. */
+  void status() {
+    context.atOnce(
+        context.nodes(),
+        node -> node.meshspan().ledger().ledgerStatus(height).run(span -> context.take(node, 5)));
+  }
+
   /** The leader creates a block, linked to its transactions, and announces it. */
   void block() {
     SimulatedNode leader = context.leader();

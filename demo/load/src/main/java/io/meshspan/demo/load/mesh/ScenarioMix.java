@@ -60,6 +60,7 @@ final class ScenarioMix {
     mix.add(Family.RAFT, 0.05, raft::recovery);
     mix.add(Family.LEDGER, 10, ledger::transaction);
     mix.add(Family.LEDGER, 1, ledger::block);
+    mix.add(Family.LEDGER, 0.05, ledger::status);
     mix.add(Family.LEDGER, 0.1, ledger::submission);
     mix.add(Family.LEDGER, 0.3, ledger::sync);
     mix.add(Family.LEDGER, 0.01, ledger::longSync);
@@ -73,6 +74,7 @@ final class ScenarioMix {
     mix.add(Family.MESH, 0.02, mesh::rejectedLogin);
     mix.add(Family.MESH, 0.04, mesh::clientBurst);
     mix.add(Family.CRDT, 10, crdt::gossip);
+    mix.add(Family.CRDT, 0.05, crdt::status);
     mix.add(Family.SPIFFE, 3, spiffe::renewal);
     mix.add(Family.SPIFFE, 0.5, spiffe::fetch);
     mix.add(Family.EBPF, 5, ebpf::execution);

@@ -5,6 +5,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.SpanSearch;
 import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
@@ -25,7 +26,8 @@ record FoundSpans(List<Row> spans, boolean isPartial) {
       long durationNanos,
       @Json.OmitUnknown String error,
       List<Attribute> attributes,
-      List<EventRow> events) {}
+      List<EventRow> events,
+      List<TraceId> linkedTraces) {}
 
   record EventRow(String name, List<Attribute> attributes) {}
 
@@ -48,6 +50,7 @@ record FoundSpans(List<Row> spans, boolean isPartial) {
         span.durationNanos(),
         span.failed() ? error : "",
         span.attributes(),
-        span.events().stream().map(each -> new EventRow(each.name(), each.attributes())).toList());
+        span.events().stream().map(each -> new EventRow(each.name(), each.attributes())).toList(),
+        span.links().stream().map(Link::traceId).distinct().toList());
   }
 }

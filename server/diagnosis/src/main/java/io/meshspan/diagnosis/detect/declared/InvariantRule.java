@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.declared;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.detect.SpanRule;
 import io.meshspan.diagnosis.finding.Evidence;
@@ -66,6 +67,12 @@ public final class InvariantRule implements SpanRule {
   @Override
   public void on(Span span, Node node, long now) {
     SpanReport report = new SpanReport(evidence, span, List.of(), node, now);
+    String value = textOf(report.get(invariant.attribute()));
+    if (value.isEmpty()
+        && invariant.type() == InvariantType.UNIQUE
+        && invariant.members().isEmpty()) {
+      return; // most senders of a frequent span do not opt in
+    }
     List<String> per = invariant.per().stream().map(key -> textOf(report.get(key))).toList();
     // A watcher repeats what one server has told it, in the name of all.
     if (node.isWatched() || !evidence.hasKindOf(span) || per.contains("")) {
@@ -79,7 +86,6 @@ public final class InvariantRule implements SpanRule {
       group.memberships.add(sender, Attributes.texts(span, invariant.members()), nodes, now);
     }
     Comparison.Key key = new Comparison.Key(group, per);
-    String value = textOf(report.get(invariant.attribute()));
     if (value.isEmpty() || sender.isOutsider || !evidence.test(report::get, kind.limits())) {
       comparison.addNone(key, sender, end);
     } else {

@@ -75,6 +75,9 @@ final class WatchedSubject {
       rates.remove(node);
       senders.clear();
       wasReported = false;
+    } else if (!kind.changing().isEmpty()
+        && Objects.equals(report.get(kind.changing()), episode.latest().get(kind.changing()))) {
+      return;
     }
     episode.add(report, span.endEpochNanos(), report.severity(), limits);
     if (needsRate(limits)) {
