@@ -73,6 +73,17 @@ class OwnFamilyPageTest {
   }
 
   @Test
+  void itsViewHasFiguresTablesAndStates() throws IOException {
+    start(Files.readString(FAMILY));
+    person.opens("/protocols/dht");
+
+    person.sees("Failed 25 %");
+    person.sees("Key Median Result");
+    person.sees("key-7 900 µs");
+    person.seesMark("oslo", "found");
+  }
+
+  @Test
   void theOverviewLeadsToItsViewAndItsIncidentHasItsChart() throws IOException {
     start(Files.readString(FAMILY));
     person.watches("/");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.backend.api.findings.FailedCycle;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,11 +72,11 @@ class ProtocolPagesTest {
         "raft | 5 lima won – riga | bern | unreachable",
         "raft | Log write latency | riga | 300",
         "mesh | 7 of 8 60 ms | oslo--riga | down",
-        "mape_k | Cycle failed: the monitor timed out 5 s | riga | healthy",
+        "mape_k | Cycle failed: the monitor timed out healthy after 5 s | riga | healthy",
         "crdt | lima (20 ms), oslo (30 ms), riga (40 ms) | bern | 40",
         "ledger | bern lima 8 to 11 | Transactions | Block 11",
         "contract | pay() × reverted NoFunds(7) 31 000 | pay() | reverted",
-        "dao | raise_fee 30 0 0 30 of 50 × no quorum | p-42 | riga: for",
+        "dao | raise_fee 30 0 0 30 cast, 50 needed × no quorum | p-42 | riga: for",
         "spiffe | oslo × 1 expired | oslo | refused: expired",
         "fl | riga × outlier | Model | 0.31",
         "ml | Accuracy | oslo | 0.87",
@@ -86,6 +87,55 @@ class ProtocolPagesTest {
 
     person.sees(text);
     person.seesMark(lane, mark);
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void aReplicaThatMergesOnlyItsOwnSidesUpdatesIsBehind() {
+    long start = System.currentTimeMillis() - 3 * 3_600_000;
+    List<List<String>> updates =
+        List.of(List.of("a", "b", "c", "d"), List.of("a", "b"), List.of("c", "d"));
+    for (int i = 0; i < updates.size(); i++) {
+      TraceScript update = new TraceScript("%032x".formatted(0xe0 + i), start + 1_000 * i);
+      List<String> nodes = updates.get(i);
+      update.span(-1, nodes.get(0), "crdt.broadcast", "PRODUCER", 0, 10).with("crdt.key", "users");
+      page.sends(update);
+      for (int merge = 1; merge < nodes.size(); merge++) {
+        TraceScript linking =
+            new TraceScript("%032x".formatted(0xe00 + 8 * i + merge), start + 1_000 * i);
+        linking
+            .span(-1, nodes.get(merge), "crdt.merge", "CONSUMER", 12_000, 10)
+            .with("crdt.key", "users")
+            .linkedTo(update.id(), 0);
+        page.sends(linking);
+      }
+    }
+
+    person.opens("/protocols/crdt?from=%d000000&to=%d000000".formatted(start - 1, start + 60_000));
+
+    person.sees("Replicas behind a, b, c and 1 more since");
+    person.sees("Updates that reached all 1 of 3 median 12 ms");
+    person.sees("1 update a users");
+    person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void theLedgerNamesTheNodeOnAnotherChainAndTheOneThatIsBehind() {
+    long start = System.currentTimeMillis() - 4 * 3_600_000;
+    TraceScript blocks = new TraceScript("%032x".formatted(0xe8), start);
+    for (String node : List.of("a", "b", "c", "d")) {
+      for (int height = 1; height <= (node.equals("d") ? 2 : 9); height++) {
+        blocks
+            .span(-1, node, "ledger.block_create", "INTERNAL", 4_000_000L * height, 10)
+            .with("ledger.block.height", height)
+            .with("ledger.block.hash", node.equals("c") && height > 5 ? "ff" : "0" + height);
+      }
+    }
+    page.sends(blocks);
+
+    person.opens("/protocols/ledger?from=%d000000&to=%d000000".formatted(start, start + 60_000));
+
+    person.sees("Height 9 On another chain c Behind d by up to 4 blocks");
     person.hasNoComplaintFromTheBrowser();
   }
 

@@ -12,7 +12,7 @@ import {byName, groups, last} from './sums.js';
 const COLOURS = ['runtime', 'mesh', 'fl', 'spiffe', 'consumer_group', 'messaging'].map(family => `family-${family}`);
 
 /** Longer than exporters wait with a batch. */
-const SILENCE_MILLIS = 10_000;
+export const SILENCE_MILLIS = 10_000;
 
 /** @param {Cell} cell */
 const ownId = cell => cell.by['mesh.member.id'] ?? cell.node;

@@ -9,13 +9,14 @@ import {tracePath} from './route.js';
  * @property {Record<string, string>} by @property {Record<string, Value | undefined>} values
  * @property {number} from @property {number} to @property {number} at the start of the newest span
  * @property {number} count @property {number} errors @property {number} mean @property {number} max
+ * @property {Record<string, number>} [durations] spans by bucket
  * @property {string} href of a failed trace, else of the slowest
  * @typedef {object} Span
  * @property {string} node
  * @property {string} mesh
  * @property {string} name
  * @property {string} kind
- * @property {string} trace
+ * @property {string} trace @property {string[]} linkedTraces
  * @property {string} href
  * @property {number} at @property {number} nanos @property {string} error
  * @property {Record<string, any>} attributes @property {Array<{name: string, attributes: Record<string, any>}>} events
@@ -38,6 +39,7 @@ export function readSums(answer) {
       cells.map((/** @type {any} */ cell) => ({
         ...series,
         values: cell.values,
+        durations: cell.durations,
         from: start + cell.step * step,
         to: start + (cell.step + 1) * step,
         at: millis(cell.lastUnixNano),
@@ -69,6 +71,7 @@ export const readSpans = answer =>
       name: span.name,
       kind: span.kind,
       trace: span.traceId,
+      linkedTraces: span.linkedTraces,
       href: tracePath(span.traceId, {span: span.spanId}),
       at: millis(span.startUnixNano),
       nanos: Number(span.durationNano),

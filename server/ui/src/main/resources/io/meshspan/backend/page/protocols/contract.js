@@ -3,6 +3,7 @@ import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
 import {table, toned, when} from '../charts/tables.js';
 import {figure, groups, last, sum} from '../model/sums.js';
+import {culprits, keyFigures} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -29,6 +30,9 @@ export const sources = {
 /** @type {Record<string, Tone>} */
 const TONES = {reverted: 'failure', out_of_gas: 'warning', rejected: 'failure', failed: 'failure', pending: 'warning'};
 
+/** So that the table of gas is on the screen too. */
+const MOST_FAILURES = 5;
+
 /** @param {unknown} signature */
 const shortName = signature => `${String(signature ?? 'fallback').replace(/\(.*/, '')}()`;
 
@@ -42,16 +46,38 @@ const isExecuted = cell => !['pending', 'rejected', 'failed'].includes(outcomeOf
 /** Every node executes a transaction, while a client records each call once. @param {Span} span */
 const callOf = span => ('contract.call.mode' in span.attributes ? span.href : span.trace);
 
+/** @param {Cell[]} cells */
+const gasOf = cells => sum(cells, cell => cell.values['contract.gas.used']?.sum);
+
+/** @param {Cell[]} cells @returns {Array<import('../parts/stats.js').Stat | false>} */
+function figures(cells) {
+  if (cells.length === 0) return [];
+  const failed = cells.filter(cell => !['success', 'pending'].includes(outcomeOf(cell)));
+  const nameOf = (/** @type {Cell} */ cell) => shortName(cell.by['contract.function']);
+  const [[name, costliest]] = [...groups(cells, nameOf)].sort(([, a], [, b]) => gasOf(b) - gasOf(a));
+  const [all, failures] = [cells, failed].map(some => figure(sum(some, cell => cell.count)));
+  return [
+    {label: 'Failed executions', value: `${failures} of ${all}`},
+    culprits('Failing functions', failed.map(nameOf), 'warn'),
+    gasOf(cells) > 0 && {label: 'Most gas', value: name, note: `${figure(gasOf(costliest))} with its inner calls`},
+  ];
+}
+
+/** A client is the caller, unless its span names an account. @param {Span} span */
+const callerOf = ({kind, node, attributes}) => attributes['contract.caller'] ?? (kind === 'CLIENT' ? node : '');
+
 /** @param {{calls: Cell[], gas: Cell[], failures: Span[]}} data @returns {Panel[]} */
 export const panels = ({calls, gas, failures}) => [
+  keyFigures('gas', [], () => figures(gas)),
   {
     title: 'Failed calls',
     source: 'failures',
     draw: (_, title) =>
       table(
         title,
-        ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Gas limit'],
-        [...groups(failures, callOf).values()].reverse().map(([span]) => {
+        ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Gas limit', 'Caller'],
+        [...groups(failures, callOf).values()].reverse().map(spans => {
+          const [span] = spans;
           const outcome = String(span.attributes['contract.call.outcome']);
           return [
             when(span),
@@ -60,8 +86,40 @@ export const panels = ({calls, gas, failures}) => [
             span.error || span.attributes['contract.error'],
             figure(span.attributes['contract.gas.used']),
             figure(span.attributes['contract.gas.limit']),
+            spans.map(callerOf).find(Boolean) ?? 'unknown',
           ];
         }),
+        undefined,
+        MOST_FAILURES,
+      ),
+  },
+  {
+    title: gas.every(cell => cell.kind === 'CLIENT') ? 'Gas' : 'Gas, all nodes',
+    source: 'gas',
+    draw: (_, title) =>
+      table(
+        title,
+        ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Max gas', '#Total gas'],
+        [
+          ...groups(
+            gas.filter(isExecuted),
+            cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`,
+          ).values(),
+        ]
+          .sort((a, b) => gasOf(b) - gasOf(a))
+          .map(cells => {
+            const used = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
+            const {by, href} = last(cells);
+            return [
+              html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
+              html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
+              figure(sum(cells, cell => cell.count)),
+              figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
+              figure(sum(used, each => each.sum) / sum(used, each => each.count)),
+              figure(Math.max(...used.map(each => each.max))),
+              figure(gasOf(cells)),
+            ];
+          }),
       ),
   },
   {
@@ -78,34 +136,6 @@ export const panels = ({calls, gas, failures}) => [
           state: outcomeOf(cell).replaceAll('_', ' '),
         })),
         frame,
-      ),
-  },
-  {
-    title: gas.every(cell => cell.kind === 'CLIENT') ? 'Gas' : 'Gas, all nodes',
-    source: 'gas',
-    draw: (_, title) =>
-      table(
-        title,
-        ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Max gas'],
-        [
-          ...groups(
-            gas.filter(isExecuted),
-            cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`,
-          ).values(),
-        ]
-          .sort((a, b) => sum(b, cell => cell.count) - sum(a, cell => cell.count))
-          .map(cells => {
-            const used = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
-            const {by, href} = last(cells);
-            return [
-              html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
-              html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
-              figure(sum(cells, cell => cell.count)),
-              figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
-              figure(sum(used, each => each.sum) / sum(used, each => each.count)),
-              figure(Math.max(...used.map(each => each.max))),
-            ];
-          }),
       ),
   },
 ];

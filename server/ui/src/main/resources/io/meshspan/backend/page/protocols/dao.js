@@ -3,6 +3,7 @@ import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
 import {table, toned, when} from '../charts/tables.js';
 import {figure, groups, named, sum} from '../model/sums.js';
+import {culprits, keyFigures, listed} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Span} Span
@@ -41,6 +42,7 @@ export function panels({spans}) {
       return {
         name: id.length > 10 ? `${id.slice(0, 8)}…` : id,
         own,
+        votes,
         value,
         weight,
         outcome: isMissed
@@ -49,27 +51,30 @@ export function panels({spans}) {
       };
     });
   return [
-    {
-      title: 'Proposals',
-      source: 'spans',
-      draw: (frame, title) =>
-        lanes(
-          title,
-          proposals.slice(0, MOST_PROPOSALS).flatMap(({name, own}) => steps(name, own)),
-          frame,
-          {keepsOrder: true},
-        ),
-    },
+    keyFigures('spans', [], () => {
+      const having = (/** @type {string} */ text) =>
+        proposals.flatMap(each => (each.outcome === text ? each.name : []));
+      return proposals.length === 0
+        ? []
+        : [
+            {label: 'Open', value: listed(having('open')) || 'none'},
+            {label: 'Executed', value: `${having('executed').length} of ${proposals.length}`},
+            culprits('Missed the quorum', having('no quorum'), 'warn'),
+            culprits('Failed', having('failed'), 'bad'),
+          ];
+    }),
     {
       title: spans.some(span => 'dao.vote.raw_weight' in span.attributes)
         ? 'Votes of traced clients, in base units'
         : 'Votes and quorum',
       source: 'spans',
+      shows: ['conflicting-execution'],
+      isSummary: true,
       draw: (_, title) =>
         table(
           title,
-          ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome'],
-          proposals.map(({name, own, value, weight, outcome}) => [
+          ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome', 'Voting nodes'],
+          proposals.map(({name, own, votes, value, weight, outcome}) => [
             when(own[0]),
             html`<code>${name}</code>`,
             value('dao.proposal.change') ?? value('dao.proposal.type'),
@@ -81,12 +86,26 @@ export function panels({spans}) {
                     max=${value('dao.votes.needed')}
                     value=${value('dao.votes.received')}
                   ></meter>
-                  ${figure(value('dao.votes.received'))} of ${figure(value('dao.votes.needed'))}`,
+                  ${figure(value('dao.votes.received'))} cast, ${figure(value('dao.votes.needed'))} needed`,
             toned(
               outcome === 'no quorum' || outcome === 'failed' ? 'failure' : outcome === 'executed' ? 'strong' : 'usual',
               outcome,
             ),
+            [...groups(votes, span => span.attributes['dao.vote.choice'])].map(
+              ([choice, own]) => html`<div>${choice}: ${listed(own.map(span => span.node))}</div>`,
+            ),
           ]),
+        ),
+    },
+    {
+      title: 'Proposals',
+      source: 'spans',
+      draw: (frame, title) =>
+        lanes(
+          title,
+          proposals.slice(0, MOST_PROPOSALS).flatMap(({name, own}) => steps(name, own)),
+          frame,
+          {keepsOrder: true},
         ),
     },
   ];

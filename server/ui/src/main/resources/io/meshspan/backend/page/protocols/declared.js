@@ -1,14 +1,14 @@
 // @ts-check
-// The view of a family that has no module: lanes by node, its operations, and the charts of its YAML.
+// The view of a family that has no module: the figures, tables and charts of its YAML, and lanes by node.
 import {html} from 'lit';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {table, toned} from '../charts/tables.js';
-import {MOST_ATTRIBUTES, chartsOf, outcomeOf, pointsOf, sourcesOf} from '../model/declared-charts.js';
-import {unitText} from '../model/registry.js';
+import {MOST_ATTRIBUTES, chartsOf, isState, outcomeOf, pointsOf, sourcesOf} from '../model/declared-charts.js';
 import {pathTo} from '../model/route.js';
-import {byteSize, counted, figure, groups, named, sum} from '../model/sums.js';
+import {counted, figure, groups, named, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {formatOf, summaryPanels} from './declared-summary.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -16,9 +16,6 @@ import {duration} from '../model/time.js';
  * @typedef {import('./panel-page.js').Panel} Panel
  * @typedef {(cell: Cell) => string} Outcome '' if the span has none
  */
-
-/** @type {Record<string, number>} */
-const NANOS = {s: 1e9, ms: 1e6, us: 1e3, ns: 1};
 
 /** A family with many spans and nodes would exceed the limit of sums with more steps. */
 const LANE_STEPS = 60;
@@ -31,11 +28,13 @@ export function declaredView(family, registry) {
   const outcome = cell => cell.by[outcomes.get(cell.name) ?? '']?.replaceAll('_', ' ') ?? '';
   const by = [...new Set(outcomes.values())].filter(Boolean).slice(0, MOST_ATTRIBUTES);
   const charts = chartsOf(family, registry);
-  const {sources, names} = sourcesOf(charts);
+  const {sources, names} = sourcesOf(charts, registry);
+  const entries = charts.map((chart, index) => ({...chart, source: names[index]}));
   return {
     sources: {all: {name: spans, by, steps: LANE_STEPS}, ...sources},
     /** @param {Record<string, Cell[]>} data @returns {Panel[]} */
     panels: data => [
+      ...summaryPanels(entries, data, registry),
       {
         title: 'Outcomes by node',
         source: 'all',
@@ -56,7 +55,7 @@ export function declaredView(family, registry) {
             Infinity,
           ),
       },
-      ...charts.map((chart, index) => chartPanel(chart, names[index], data, registry)),
+      ...entries.filter(each => !each.figure && !each.table).map(each => chartPanel(each, data[each.source], registry)),
     ],
   };
 }
@@ -99,28 +98,37 @@ function operationRow(cells, seconds, outcome, registry) {
   ];
 }
 
-/**
- * @param {import('../model/declared-charts.js').Chart} chart @param {string} source
- * @param {Record<string, Cell[]>} data @param {Registry} registry @returns {Panel}
- */
-function chartPanel(chart, source, data, registry) {
-  const unitOf = (key = '') => (key === 'duration' ? 'ns' : (registry.attributes.get(key)?.unit ?? ''));
-  // Bytes per byte, or per second, are no bytes.
-  const unit = unitText(unitOf(chart.per)) ? '' : unitOf(chart.value);
-  /** @param {number} value */
-  const format = value =>
-    value >= 0 && Object.hasOwn(NANOS, unit)
-      ? duration(value * NANOS[unit])
-      : unit === 'By'
-        ? byteSize(value)
-        : `${figure(value)} ${unitText(unit)}`.trim();
+/** @param {import('./declared-summary.js').Entry} chart @param {Cell[]} cells @param {Registry} registry @returns {Panel} */
+function chartPanel(chart, cells, registry) {
   // A curve would connect rare spans, as if some had been between them.
   const asSteps = chart.statistic === 'last';
   const asColumns = chart.statistic === 'sum' && !chart.per && !registry.attributes.has(chart.value);
   return {
     title: chart.title,
-    source,
+    source: chart.source,
     shows: chart.findings,
-    draw: (frame, title) => curves(title, pointsOf(chart, data[source]), frame, {format, asColumns, asSteps}),
+    draw: (frame, title) =>
+      isState(chart, registry)
+        ? lanes(title, states(chart, cells, frame.to), frame)
+        : curves(title, pointsOf(chart, cells), frame, {format: formatOf(chart, registry), asColumns, asSteps}),
   };
+}
+
+/**
+ * A state lasts until its series reports the next.
+ * @param {import('./declared-summary.js').Entry} chart @param {Cell[]} cells @param {number} end
+ * @returns {import('../charts/lanes.js').Item[]}
+ */
+function states(chart, cells, end) {
+  const points = pointsOf(
+    chart,
+    cells.filter(cell => chart.value in cell.by),
+  );
+  return [...groups(points, point => point.series)].flatMap(([lane, own]) =>
+    own.map((point, index) => {
+      const state = point.by[chart.value].replaceAll('_', ' ');
+      const to = own[index + 1]?.from ?? Math.max(point.to, Math.min(end, Date.now()));
+      return {...point, lane, to, tone: point.errors === point.count ? 'failure' : 'usual', state, caption: state};
+    }),
+  );
 }

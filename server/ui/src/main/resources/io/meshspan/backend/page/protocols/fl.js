@@ -1,8 +1,9 @@
 // @ts-check
 import {curves} from '../charts/curves.js';
 import {grid} from '../charts/tables.js';
-import {byName, figure, groups, named} from '../model/sums.js';
+import {byName, figure, groups, last, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {culprits, keyFigures} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -20,6 +21,10 @@ export const sources = {
 
 const MOST_ROUNDS = 14;
 
+// A client is slow against the median of the others. A shorter delay holds up no round.
+const SLOW_FACTOR = 3;
+const MIN_DELAY_NANOS = 0.5e9;
+
 /** @param {{rounds: Span[], sums: Cell[]}} data @returns {Panel[]} */
 export function panels({rounds, sums}) {
   const byRound = groups(rounds, span => String(span.attributes['fl.round']));
@@ -33,9 +38,22 @@ export function panels({rounds, sums}) {
       value: cell.values[key]?.last,
       detail: `Round ${figure(cell.values['fl.round']?.last)}`,
     }));
+  const [lastRound, ofLastRound] = [...byRound].findLast(([, own]) => named(own, 'fl.aggregation')[0]) ?? [];
   return [
+    keyFigures('rounds', rounds, () => [
+      ofLastRound && {label: 'Last round', value: lastRound},
+      progress('Accuracy', ofModel('fl.accuracy')),
+      progress('Loss', ofModel('fl.loss')),
+      ofLastRound &&
+        culprits(
+          'Clients with problems',
+          clients.filter(client => (part(client, ofLastRound)?.tone ?? 'usual') !== 'usual'),
+          'warn',
+        ),
+    ]),
     {
       title: 'Clients by round',
+      shows: ['stale-model'],
       source: 'rounds',
       draw: () =>
         grid('client \\ round', clients, [...byRound.keys()].slice(-MOST_ROUNDS), (client, round) =>
@@ -63,6 +81,13 @@ export function panels({rounds, sums}) {
   ];
 }
 
+/** @param {string} label @param {Array<{value?: number, detail: string}>} points */
+function progress(label, points) {
+  const known = points.filter(point => point.value !== undefined);
+  const note = known.length > 1 && `from ${figure(known[0].value)} in ${known[0].detail.toLowerCase()}`;
+  return known.length > 0 && {label, value: figure(last(known).value), note};
+}
+
 /** @param {Span} span */
 const clientOf = span => String(span.attributes['fl.client.id'] ?? span.node);
 
@@ -81,6 +106,14 @@ function part(client, spans) {
   const isMissed = aggregation && missing(aggregation).includes(client);
   if (training && (isMissed || upload?.error)) return {tone: 'warning', text: 'late', detail, href: training.href};
   if (isMissed) return {tone: 'failure', text: 'missing', href: aggregation.href};
+  const peers = named(spans, 'fl.local_training').filter(span => span !== training);
+  const hash = training?.attributes['fl.global_model.hash'];
+  const hashes = peers.flatMap(span => span.attributes['fl.global_model.hash'] ?? []);
+  if (training && hash && 2 * hashes.filter(other => other === hash).length < hashes.length)
+    return {tone: 'failure', text: 'other model', detail, href: training.href};
+  const usual = peers.map(span => span.nanos).sort((a, b) => a - b)[peers.length >> 1];
+  if (training && training.nanos > Math.max(SLOW_FACTOR * usual, usual + MIN_DELAY_NANOS))
+    return {tone: 'warning', text: 'slow', detail, href: training.href};
   const latest = upload ?? training;
   return (
     latest && {

@@ -3,8 +3,9 @@ import {html} from 'lit';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
-import {groups} from '../model/sums.js';
+import {counted, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {culprits, keyFigures, latestBy} from './key-figures.js';
 import * as controllers from './reconciliations.js';
 
 /**
@@ -26,11 +27,31 @@ export const sources = {
 /** @type {Record<string, Tone>} */
 const TONES = {healed: 'strong', degraded: 'warning', failed: 'failure', succeeded: 'usual', skipped: 'warning'};
 
+/** So that the cycles are on the screen too. */
+const MOST_EPISODES = 6;
+
 /** @param {Cell} cell */
 const outcomeOf = cell => cell.by['mape_k.cycle.outcome'] ?? (cell.errors > 0 ? 'failed' : 'healthy');
 
 /** @param {{cycles: Cell[], phases: Span[]} & controllers.Data} data @returns {Panel[]} */
 export const panels = ({cycles, phases, ...ofControllers}) => [
+  keyFigures('cycles', cycles, () => figures(cycles)),
+  {
+    title: 'Anomalies and actions',
+    source: 'phases',
+    shows: ['futile-action', 'flapping-action'],
+    isSummary: true,
+    draw: (_, title) =>
+      table(
+        title,
+        ['Since', 'Node', 'Anomalies', 'Actions', 'Result'],
+        [...groups(phases, span => `${span.node} ${healthyAfter(span, cycles)?.at}`).values()]
+          .reverse()
+          .map(spans => episode(spans, cycles)),
+        undefined,
+        MOST_EPISODES,
+      ),
+  },
   {
     title: 'Cycles',
     source: 'cycles',
@@ -45,16 +66,6 @@ export const panels = ({cycles, phases, ...ofControllers}) => [
           detail: `Duration ${duration(cell.max)}`,
         })),
         frame,
-      ),
-  },
-  {
-    title: 'Anomalies and actions',
-    source: 'phases',
-    draw: (_, title) =>
-      table(
-        title,
-        ['Time', 'Node', 'Anomalies', 'Actions', '#Time to recover'],
-        [...groups(phases, span => span.trace).values()].reverse().map(spans => cycle(spans, cycles)),
       ),
   },
   {
@@ -76,39 +87,60 @@ export const panels = ({cycles, phases, ...ofControllers}) => [
   ...controllers.panels(ofControllers),
 ];
 
-/** @param {Span[]} spans of one cycle @param {Cell[]} cycles */
-function cycle(spans, cycles) {
+/** @param {Cell[]} cycles @returns {Array<import('../parts/stats.js').Stat | false>} */
+function figures(cycles) {
+  const times = healings(cycles).map(each => each.value);
+  const unwell = latestBy(cycles, cell => cell.node).filter(cell => outcomeOf(cell) !== 'healthy');
+  return [
+    cycles.length > 0 &&
+      culprits(
+        'Not healthy',
+        unwell.map(cell => cell.node),
+        'warn',
+      ),
+    cycles.length > 0 && {label: 'Recoveries', value: times.length},
+    times.length > 0 && {label: 'Longest time to recover', value: duration(Math.max(...times))},
+  ];
+}
+
+/** @param {Span} span @param {Cell[]} cycles */
+const healthyAfter = ({node, at}, cycles) =>
+  cycles.find(cell => cell.node === node && cell.at > at && outcomeOf(cell) === 'healthy');
+
+/** A row for a node's cycles between two healthy ones. @param {Span[]} spans @param {Cell[]} cycles */
+function episode(spans, cycles) {
   const [first] = spans;
-  const events = (/** @type {string} */ name) =>
-    spans
-      .flatMap(span => span.events)
-      .filter(event => event.name === name)
-      .map(event => event.attributes);
+  /** @param {string} name @param {(attributes: Record<string, any>) => [Tone, string]} lineOf */
+  const lines = (name, lineOf) =>
+    [
+      ...groups(
+        spans.flatMap(span => span.events.filter(it => it.name === name).map(it => lineOf(it.attributes))),
+        String,
+      ).values(),
+    ].map(
+      same =>
+        html`<div>
+          ${toned(...same[0])} ${same.length > 1 ? html`<span class="muted">× ${same.length}</span>` : ''}
+        </div>`,
+    );
+  const actions = lines('mape_k.action', ({'mape_k.action.outcome': outcome = 'succeeded', ...each}) => [
+    TONES[outcome] ?? 'usual',
+    `${each['mape_k.action.kind']} ${each['mape_k.action.target'] ?? ''}${outcome === 'succeeded' ? '' : `: ${outcome}`}`,
+  ]);
   const failure = spans.find(span => span.attributes['mape_k.cycle.outcome'] === 'failed');
-  const healthy = cycles.find(cell => cell.node === first.node && cell.at > first.at && outcomeOf(cell) === 'healthy');
-  const actions = events('mape_k.action').map(
-    ({
-      'mape_k.action.kind': kind,
-      'mape_k.action.target': target = '',
-      'mape_k.action.outcome': outcome = 'succeeded',
-    }) =>
-      html`<div>
-        ${toned(TONES[outcome] ?? 'usual', `${kind} ${target}${outcome === 'succeeded' ? '' : `: ${outcome}`}`)}
-      </div>`,
-  );
+  if (failure) actions.push(html`${toned('failure', `Cycle failed${failure.error ? `: ${failure.error}` : ''}`)}`);
+  const healthy = healthyAfter(last(spans), cycles);
   return [
     when(first),
     nodeLink(first),
-    events('mape_k.anomaly').map(
-      each =>
-        html`<div>${each['mape_k.anomaly.kind']} <span class="muted">${each['mape_k.anomaly.subject']}</span></div>`,
-    ),
-    failure
-      ? toned('failure', `Cycle failed${failure.error ? `: ${failure.error}` : ''}`)
-      : actions.length > 0
-        ? actions
-        : 'none',
-    healthy ? duration((healthy.at - first.at) * 1e6) : 'not yet',
+    lines('mape_k.anomaly', each => [
+      'usual',
+      `${each['mape_k.anomaly.kind']} ${each['mape_k.anomaly.subject'] ?? ''}`,
+    ]),
+    actions.length > 0 ? actions : 'none',
+    healthy
+      ? `healthy after ${duration((healthy.at - first.at) * 1e6)}`
+      : toned('warning', `not healthy after ${counted(groups(spans, span => span.trace).size, 'cycle')}`),
   ];
 }
 

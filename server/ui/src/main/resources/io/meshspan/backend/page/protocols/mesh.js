@@ -6,6 +6,7 @@ import {grid, nodeLink, table, toned, when} from '../charts/tables.js';
 import {isOpenAt, linkName} from '../model/protocols.js';
 import {byName, counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {culprits, keyFigures} from './key-figures.js';
 import {leaderPanels, sideOf} from './leader-lanes.js';
 
 /**
@@ -54,7 +55,47 @@ export function panels({messages, changes, processes, routes, failures, statuses
     ...reports.filter(span => sent.length > 0 || isInUse(reports, span)).map(ends),
   ];
   const names = [...new Set([...links.flat(), ...reports.flatMap(ends)])].sort(byName);
+  /** @type {Panel} */
+  const map = {
+    title: sent.length > 0 ? 'Messages delivered, and round-trip time' : 'Link states, by reporting node',
+    source: 'messages',
+    isSummary: true,
+    draw: frame => {
+      const open = frame.findings.filter(finding => isOpenAt(finding, frame.to));
+      return (
+        names.length > 0 &&
+        html`<div class="halves">
+          ${grid('from \\ to', names, names, sent.length > 0 ? traffic(messages, reports) : lastStates(reports))}
+          ${meshMap(
+            withState(
+              names.map(name => ({name})),
+              open,
+            ),
+            links,
+            open,
+            hopsOf(route),
+          )}
+        </div>`
+      );
+    },
+  };
   return [
+    keyFigures('changes', [...messages, ...changes, ...statuses, ...views], ({to}) => {
+      const open = states(reports, TONES, processes, to).filter(item => item.to === to);
+      const total = sum(sent, cell => cell.count);
+      const failed = sum(messages, cell => cell.errors);
+      return [
+        ...(links.length + reports.length > 0 ? Object.keys(TONES) : []).map(state =>
+          culprits(
+            `Links ${state}`,
+            open.flatMap(item => (item.state === state ? item.lane : [])),
+            state === 'down' ? 'bad' : 'warn',
+          ),
+        ),
+        total > 0 && {label: 'Failed hops', value: `${figure(failed)} of ${figure(total)}`, tone: failed ? 'warn' : ''},
+      ];
+    }),
+    ...(sent.length > 0 ? [map] : []),
     {
       title: 'Nodes',
       source: messages.length > 0 ? 'messages' : 'statuses',
@@ -98,28 +139,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
           frame,
         ),
     },
-    {
-      title: sent.length > 0 ? 'Messages delivered, and round-trip time' : 'Link states, by reporting node',
-      source: 'messages',
-      draw: frame => {
-        const open = frame.findings.filter(finding => isOpenAt(finding, frame.to));
-        return (
-          names.length > 0 &&
-          html`<div class="halves">
-            ${grid('from \\ to', names, names, sent.length > 0 ? traffic(messages, reports) : lastStates(reports))}
-            ${meshMap(
-              withState(
-                names.map(name => ({name})),
-                open,
-              ),
-              links,
-              open,
-              hopsOf(route),
-            )}
-          </div>`
-        );
-      },
-    },
+    ...(sent.length > 0 ? [] : [map]),
     {
       title: 'Undelivered messages',
       shows: ['routing-loop'],

@@ -85,7 +85,8 @@ export function content({page, parts, data, selection, frame, clusters}, foldBut
         const title = isOneOfMany ? `${panel.title} in ${cluster.name}` : panel.title;
         const {readFrom, isPartial} = data[panel.source];
         const body = panel.draw({...cluster.frame, readFrom}, title);
-        return {title, since: !panel.isSummary && readFrom > frame.from ? readFrom : 0, isPartial, body};
+        const since = (!panel.isSummary || !page.summary) && readFrom > frame.from ? readFrom : 0;
+        return {title: panel.isBare && !isOneOfMany && !since ? '' : title, since, isPartial, body};
       })
       .filter(panel => panel.body);
   const drawn = clusters.slice(0, most).map(each => ({...each, panels: panelsOf(each, false)}));
@@ -125,6 +126,6 @@ const figuresOf = ({figures, silentSince}) =>
 /** @param {{title: string, since: number, isPartial: boolean, body: unknown}} panel */
 const section = ({title, since, isPartial, body}) =>
   html`<section class="panel">
-    <h2>${title} ${since ? html`<span class="muted small">since ${timeOfDay(since)}</span>` : ''}</h2>
+    ${title && html`<h2>${title} ${since ? html`<span class="muted small">since ${timeOfDay(since)}</span>` : ''}</h2>`}
     ${isPartial ? html`<p class="notice">Incomplete: a limit was reached. Select a shorter time.</p>` : ''}${body}
   </section>`;

@@ -24,7 +24,8 @@ import {pageStyles} from './page-styles.js';
  * @typedef {object} Panel
  * @property {string} title @property {string} source the one that limits its time
  * @property {string[]} [shows] the kinds of findings that have it as their chart; others have the first panel
- * @property {boolean} [isSummary] it is about the end of the time range, and no chart of a finding
+ * @property {boolean} [isSummary] it is about the end of the time range, and the chart only of the findings that it shows
+ * @property {boolean} [isBare] it shows its title only beside the panels of other clusters
  * @property {(frame: Frame, title: string) => unknown} draw null where there is nothing to show
  * @typedef {object} Summary a cluster at the end of the time range
  * @property {Parameters<typeof import('../parts/stats.js').stats>[0]} figures @property {[string, import('../parts/stats.js').Tone]} [state]

@@ -4,6 +4,8 @@ import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
 import {byName, counted, figure, groups, last, mean, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {SILENCE_MILLIS, reportsOf} from '../model/leaders.js';
+import {culprits, keyFigures, latestBy, listed, newestOf} from './key-figures.js';
 import {leaderPanels} from './leader-lanes.js';
 import {dialectOf, recovery, recoveryTable, reportedLag, reportedRoles} from './raft-status.js';
 
@@ -92,7 +94,9 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
     series: server(cell.node, cell.by[GROUP]),
     value: cell.values['raft.commit.index']?.last,
   }));
+  const lags = reportedLag(reported, systems);
   return [
+    keyFigures(source, [...statuses, ...log], () => figures(statuses, log, lags, dialect.term)),
     ...leaderPanels(
       {title: `Roles and ${dialect.term}s${dialect.displayName && ` (${dialect.displayName})`}`, source},
       {
@@ -173,8 +177,56 @@ export function panels({log, preVotes, elections, statuses, flushes, recoveries}
     {
       title: 'Commit lag, in entries',
       source,
-      draw: (frame, title) => curves(title, [...lag(indexes), ...reportedLag(reported, systems)], frame),
+      draw: (frame, title) => curves(title, [...lag(indexes), ...lags], frame),
     },
+  ];
+}
+
+/**
+ * @param {Cell[]} statuses @param {Cell[]} log @param {Array<{series: string, value: number}>} lags
+ * @param {string} term its name in this protocol
+ * @returns {Array<import('../parts/stats.js').Stat | false>}
+ */
+function figures(statuses, log, lags, term) {
+  const servers =
+    statuses.length > 0
+      ? [...groups(statuses, cell => cell.by[GROUP]).values()].map(reportsOf)
+      : [...groups(log, cell => cell.by[GROUP]).values()].map(cells =>
+          cells.map(cell => ({...cell, leads: isOfLeader(cell)})),
+        );
+  if (servers.length === 0) return [];
+  const since = newestOf([...statuses, ...log]) - SILENCE_MILLIS;
+  // A group without statuses may be idle.
+  const leaders = servers.map(cells => {
+    const claims = latestBy(cells, cell => cell.node).filter(cell => cell.leads && (cell.at > since || !statuses[0]));
+    const termOf = (/** @type {Cell} */ cell) => cell.values['raft.term']?.last ?? 0;
+    return claims.filter(cell => statuses[0] || termOf(cell) === Math.max(...claims.map(termOf)));
+  });
+  const led = leaders.filter(claims => claims.length === 1).length;
+  const tone = led < leaders.length && statuses.length > 0 ? 'bad' : '';
+  const behind = latestBy(lags, point => point.series).filter(point => point.value > 0);
+  return [
+    leaders.length > 1
+      ? {label: 'Groups with one leader', value: `${led} of ${leaders.length}`, tone}
+      : {
+          label: 'Leader',
+          value: listed(leaders[0].map(cell => cell.node)) || (statuses[0] ? 'none' : 'unknown'),
+          note: led > 0 && `${term} ${figure(leaders[0][0].values['raft.term']?.last)}`,
+          tone,
+        },
+    lags.length > 0 &&
+      culprits(
+        'Behind',
+        behind.map(point => point.series),
+        'warn',
+        `lag of up to ${figure(Math.max(...behind.map(point => point.value)))}`,
+      ),
+    statuses.length > 0 &&
+      culprits(
+        'Not reporting',
+        latestBy(statuses, cell => cell.node).flatMap(cell => (cell.at > since ? [] : cell.node)),
+        'warn',
+      ),
   ];
 }
 
@@ -200,9 +252,12 @@ const slowest = points =>
     ).values(),
   ].map(same => same.reduce((a, b) => (b.value > a.value ? b : a)));
 
-/** Only a leader replicates to others. @param {Cell} cell @returns {Item} */
+/** Only a leader replicates to others. @param {Cell} cell of the log */
+const isOfLeader = cell => cell.by['raft.role'] === 'leader' || cell.kind === 'CLIENT';
+
+/** @param {Cell} cell @returns {Item} */
 function role(cell) {
-  const leads = cell.by['raft.role'] === 'leader' || cell.kind === 'CLIENT';
+  const leads = isOfLeader(cell);
   const term = cell.values['raft.term'] ? `term ${cell.values['raft.term'].last}` : '';
   return {
     ...cell,

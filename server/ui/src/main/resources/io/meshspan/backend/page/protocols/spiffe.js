@@ -1,8 +1,9 @@
 // @ts-check
 import {lanes} from '../charts/lanes.js';
-import {grid} from '../charts/tables.js';
+import {clipped, grid, nodeLink, table, toned, when} from '../charts/tables.js';
 import {byName, figure, groups, last, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {culprits, endOf, keyFigures, latestBy, newestOf} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -27,6 +28,9 @@ export const sources = {
 const outcomeOf = cell =>
   (cell.by['spiffe.handshake.outcome'] ?? (cell.errors > 0 ? 'failed' : 'accepted')).replaceAll('_', ' ');
 
+/** @param {number} millis */
+const timeLeft = millis => (millis < 0 ? `${duration(-millis * 1e6)} ago` : `in ${duration(millis * 1e6)}`);
+
 /** @param {{handshakes: Cell[], certificates: Cell[]}} data @returns {Panel[]} */
 export function panels({handshakes, certificates}) {
   const owners = new Map(certificates.map(cell => [cell.by['spiffe.id'], cell.node]));
@@ -50,7 +54,50 @@ export function panels({handshakes, certificates}) {
           detail: `Reported by ${cell.node}`,
         }),
     );
+  const all = [...certificates, ...handshakes];
+  const identities = latestBy(
+    certificates.filter(cell => cell.values['spiffe.svid.ttl']),
+    cell => `${cell.node} ${cell.by['spiffe.id']}`,
+  )
+    .map(cell => ({...cell, expiry: cell.at + 1000 * (cell.values['spiffe.svid.ttl']?.last ?? 0)}))
+    // A node that has stopped leaves its certificate to expire.
+    .filter(({node, expiry}) => expiry > newestOf(all) || all.some(cell => cell.node === node && cell.at >= expiry))
+    .sort((a, b) => a.expiry - b.expiry);
+  const refused = latestBy(handshakes, cell => `${cell.node} ${clientOf(cell)} ${serverOf(cell)}`).flatMap(cell =>
+    cell.by['spiffe.refused.id'] ? nodeOf(cell.by['spiffe.refused.id']) : [],
+  );
+  const failures = sum(handshakes, cell => (outcomeOf(cell) === 'accepted' ? 0 : cell.count));
   return [
+    keyFigures('certificates', [], frame => [
+      identities[0] && {
+        label: 'Expires next',
+        value: identities[0].node,
+        note: timeLeft(identities[0].expiry - endOf(frame)),
+        tone: identities[0].expiry < endOf(frame) ? 'bad' : '',
+      },
+      handshakes[0] && culprits('Refused at the last attempt', refused, 'bad'),
+      handshakes[0] && {
+        label: 'Failed handshakes',
+        value: `${figure(failures)} of ${figure(sum(handshakes, cell => cell.count))}`,
+      },
+    ]),
+    {
+      title: 'Identities',
+      source: 'certificates',
+      isSummary: true,
+      draw: (frame, title) =>
+        table(
+          title,
+          ['Node', 'SPIFFE ID', 'Received', 'Expires'],
+          identities.map(cell => [
+            nodeLink(cell),
+            clipped(cell.by['spiffe.id'] ?? ''),
+            when(cell),
+            toned(cell.expiry < endOf(frame) ? 'failure' : 'usual', timeLeft(cell.expiry - endOf(frame))),
+          ]),
+          'They expire later.',
+        ),
+    },
     {
       title: 'Certificates',
       source: 'certificates',

@@ -1,0 +1,57 @@
+// @ts-check
+// The row of figures with which the view of a family answers its first question.
+import {html} from 'lit';
+import {timeOfDay} from '../charts/frame.js';
+import {byName, groups, last} from '../model/sums.js';
+import {stats} from '../parts/stats.js';
+
+/** Longer than a busy protocol is quiet, and than exporters wait with a batch. */
+const STALE_MILLIS = 60_000;
+
+const MOST_NAMES = 3;
+
+/** The end of the time range, or the present. @param {import('../charts/frame.js').Frame} frame */
+export const endOf = frame => Math.min(frame.to, Date.now());
+
+/**
+ * @param {string} source
+ * @param {Array<{at: number}>} evidence what figures of the present rest on. If it is old, the row says so
+ * @param {(frame: import('../charts/frame.js').Frame) => Parameters<typeof stats>[0]} figuresOf
+ * @returns {import('./panel-page.js').Panel}
+ */
+export const keyFigures = (source, evidence, figuresOf) => ({
+  title: 'Key figures',
+  source,
+  isSummary: true,
+  isBare: true,
+  draw(frame) {
+    const figures = figuresOf(frame).filter(Boolean);
+    const newest = newestOf(evidence);
+    const isStale = evidence.length > 0 && endOf(frame) - newest > STALE_MILLIS;
+    return (
+      figures.length > 0 &&
+      html`${stats(figures)}
+      ${isStale ? html`<p class="muted small">As of the last span, at ${timeOfDay(newest)}</p>` : ''}`
+    );
+  },
+});
+
+/** @param {Array<{at: number}>} items */
+export const newestOf = items => items.reduce((newest, item) => Math.max(newest, item.at), 0);
+
+/** The last item with each key. @template T @param {T[]} items @param {(item: T) => unknown} keyOf */
+export const latestBy = (items, keyOf) => [...groups(items, keyOf).values()].map(last);
+
+/** For example "a, b, c and 2 more". @param {string[]} names */
+export function listed(names) {
+  const all = [...new Set(names)].sort(byName);
+  return all.slice(0, MOST_NAMES).join(', ') + (all.length > MOST_NAMES ? ` and ${all.length - MOST_NAMES} more` : '');
+}
+
+/**
+ * Names those that have a problem.
+ * @param {string} label @param {string[]} names @param {'warn' | 'bad'} tone @param {string} [note]
+ * @returns {import('../parts/stats.js').Stat}
+ */
+export const culprits = (label, names, tone, note) =>
+  names.length > 0 ? {label, value: listed(names), tone, note} : {label, value: 'none'};
