@@ -47,18 +47,22 @@ public abstract class RemovableTransformer implements ClassFileTransformer {
   /** Changes no more classes, and waits until the JVM lists all that it has changed. */
   public final void removeFrom(Instrumentation instrumentation) {
     instrumentation.removeTransformer(this);
-    Thread waiter = new Thread(null, this::awaitDefinitions, "meshspan-detach", 0, false);
+    var classes = close();
+    Thread waiter = new Thread(null, () -> awaitDefinitions(classes), "meshspan-detach", 0, false);
     waiter.setDaemon(true);
-    waiter.start();
     try {
+      waiter.start();
       waiter.join(LOADING_LIMIT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (OutOfMemoryError e) {
+      // The process is at its limit of threads. The loaded classes must still be restored.
     }
   }
 
-  private void awaitDefinitions() {
-    for (var each : close()) {
+  private static void awaitDefinitions(
+      List<Map.Entry<String, WeakReference<ClassLoader>>> classes) {
+    for (var each : classes) {
       try {
         Class.forName(each.getKey(), false, each.getValue().get());
       } catch (ClassNotFoundException | RuntimeException | LinkageError e) {

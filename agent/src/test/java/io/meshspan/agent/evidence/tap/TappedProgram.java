@@ -99,7 +99,7 @@ public final class TappedProgram {
           public synchronized Class<?> loadClass(String name) throws ClassNotFoundException {
             if (name.equals(IntUnaryOperator.class.getName())) {
               removal.start();
-              while (removal.isAlive() && removal.getState() != Thread.State.TIMED_WAITING) {
+              while (removal.isAlive() && !isDetachBlocked()) {
                 Thread.onSpinWait();
               }
             }
@@ -111,6 +111,14 @@ public final class TappedProgram {
     instrumentation.addTransformer(reader(TARGET, loader), true);
     loader.loadClass(TARGET);
     removal.join();
+  }
+
+  private static boolean isDetachBlocked() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(
+            each ->
+                each.getName().equals("meshspan-detach")
+                    && each.getState() == Thread.State.BLOCKED);
   }
 
   private static void printWhetherWoven() throws Exception {
