@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Checks {@code unique}: all spans with one key have the same value. */
 final class UniqueValues implements Comparison {
-  /** Late spans may confirm a conflict for this long. Then only the newest value is remembered. */
+  /** Late spans may confirm a conflict for this long. */
   private static final long CONFIRMATION = MINUTE;
 
   // A sentence has no room for more.
@@ -80,9 +80,12 @@ final class UniqueValues implements Comparison {
 
   @Override
   public List<Violation> violations(long now) {
-    conflicts.values().stream()
-        .filter(each -> now - each.at() > CONFIRMATION)
-        .forEach(each -> each.sides().subList(0, each.sides().size() - 1).clear());
+    conflicts.forEach(
+        (key, conflict) -> {
+          if (now - conflict.at() > CONFIRMATION) {
+            retire(key, conflict);
+          }
+        });
     conflicts.values().removeIf(each -> each.sides().size() == 1);
     // The oldest conflict of a group stands for all.
     Map<ComparedGroup, Violation> found = new LinkedHashMap<>();
@@ -93,6 +96,17 @@ final class UniqueValues implements Comparison {
           }
         });
     return List.copyOf(found.values());
+  }
+
+  /**
+   * Keeps only the newest value, and none after a violation: that value may be the wrong one, and a
+   * node that replays its log would then repeat the alert.
+   */
+  private void retire(Key key, Conflict conflict) {
+    if (violationOf(key.group(), conflict).findAny().isPresent()) {
+      byKey.remove(key);
+    }
+    conflict.sides().subList(0, conflict.sides().size() - 1).clear();
   }
 
   private Stream<Violation> violationOf(ComparedGroup group, Conflict conflict) {
