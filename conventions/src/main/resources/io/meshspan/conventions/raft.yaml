@@ -216,7 +216,7 @@ groups:
         brief: Hash of the state machine after it has applied the entry at `raft.commit.index`.
         note: >-
           Equal states must have equal hashes on every server and in every version. If it is
-          expensive, set it at every thousandth index.
+          expensive, set it only at some indexes, the same on every server.
         examples: [9f86d081]
         java: stateHash
         stability: development

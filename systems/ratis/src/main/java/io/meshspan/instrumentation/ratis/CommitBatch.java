@@ -20,6 +20,7 @@ final class CommitBatch {
   private final Set<TraceContext> causes = new LinkedHashSet<>();
   private Instant lastEnd = startedAt;
   private Throwable failure;
+  private String stateHash;
   private long entries;
   private long replayed;
   private long lastIndex;
@@ -58,6 +59,10 @@ final class CommitBatch {
     }
   }
 
+  void setStateHash(long index, String hash) {
+    stateHash = index == lastIndex ? hash : null;
+  }
+
   void seal() {
     sealed = true;
   }
@@ -86,6 +91,9 @@ final class CommitBatch {
     flushSeconds.ifPresent(span::logFlushTime);
     if (replayed > 0) {
       span.entriesReplayed(replayed);
+    }
+    if (stateHash != null) {
+      span.stateHash(stateHash);
     }
     if (failure != null) {
       span.failed(failure);

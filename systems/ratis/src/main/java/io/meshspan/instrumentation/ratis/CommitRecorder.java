@@ -64,6 +64,16 @@ final class CommitRecorder {
     record(complete);
   }
 
+  /** Ends the current batch with the hash of the state after the entry at this index. */
+  void endWithState(long index, String hash) {
+    synchronized (this) {
+      if (current != null) {
+        current.setStateHash(index, hash);
+      }
+    }
+    caughtUp();
+  }
+
   /** Records batches that exceed the maximum age. */
   void sweep() {
     List<CommitBatch> overdue = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -27,6 +28,8 @@ final class DivisionTracing {
   private final GroupMember member;
   private final RaftServer.Division division;
   private final RatisErrorGuard guard;
+  private final RatisErrorGuard hashGuard =
+      new RatisErrorGuard("Replicas are not compared: the function for the state's hash failed.");
   private final Consumer<DivisionTracing> polling;
   private final FlushTimer flushes = new FlushTimer();
   private final CommitRecorder commits;
@@ -182,6 +185,14 @@ final class DivisionTracing {
           return (result, failure) -> guard.run(() -> commits.ended(batch, failure));
         },
         (result, failure) -> {});
+  }
+
+  /** Called right after {@code applyTransaction} has returned. */
+  void hashState(long index, LongFunction<String> stateHash) {
+    String hash = hashGuard.get(() -> stateHash.apply(index), null);
+    if (hash != null) {
+      guard.run(() -> commits.endWithState(index, hash));
+    }
   }
 
   /** Called when all entries up to this index have been passed to the application. */

@@ -11,6 +11,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class RatisErrorGuard {
   private final AtomicBoolean isLogged = new AtomicBoolean();
+  private final String warning;
+
+  RatisErrorGuard() {
+    this("Raft spans may be missing: tracing of Ratis failed.");
+  }
+
+  RatisErrorGuard(String warning) {
+    this.warning = warning;
+  }
 
   /** Looked up lazily, because the lookup may initialize the application's logging. */
   static Logger logger() {
@@ -37,11 +46,7 @@ final class RatisErrorGuard {
 
   private void failed(Throwable failure) {
     if (isLogged.compareAndSet(false, true)) {
-      logger()
-          .log(
-              Level.WARNING,
-              "Raft spans may be missing: tracing of Ratis failed. Later failures are not logged.",
-              failure);
+      logger().log(Level.WARNING, warning + " Later failures are not logged.", failure);
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -97,7 +98,19 @@ public final class RatisTracing {
    * reference to your own: Ratis's {@code Division.getStateMachine()} returns the wrapper.
    */
   public StateMachine traced(StateMachine stateMachine) {
-    return new TracedStateMachine(stateMachine, this);
+    return traced(stateMachine, index -> null);
+  }
+
+  /**
+   * Also records hashes of the state, by which the backend finds replicas that have diverged.
+   *
+   * @param stateHash gets an entry's index right after {@link StateMachine#applyTransaction} has
+   *     returned, on that thread. Returns the hash of the state with this entry and no later one,
+   *     or null to skip the index. All servers must skip the same indexes. Ratis's own entries take
+   *     indexes too, by default every second one.
+   */
+  public StateMachine traced(StateMachine stateMachine, LongFunction<String> stateHash) {
+    return new TracedStateMachine(stateMachine, stateHash, this);
   }
 
   /** Wraps a registry, for a server with several groups. */

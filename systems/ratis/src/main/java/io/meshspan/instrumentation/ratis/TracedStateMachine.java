@@ -4,6 +4,7 @@ import io.meshspan.api.propagation.TraceContext;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -26,11 +27,14 @@ import org.apache.ratis.util.LifeCycle;
  */
 final class TracedStateMachine implements StateMachine {
   private final StateMachine application;
+  private final LongFunction<String> stateHash;
   private final RatisTracing tracing;
   private volatile DivisionTracing division; // null before the start, or if tracing failed
 
-  TracedStateMachine(StateMachine application, RatisTracing tracing) {
+  TracedStateMachine(
+      StateMachine application, LongFunction<String> stateHash, RatisTracing tracing) {
     this.application = application;
+    this.stateHash = stateHash;
     this.tracing = tracing;
   }
 
@@ -119,6 +123,7 @@ final class TracedStateMachine implements StateMachine {
       throw e;
     }
     CallResults.report(reply, null, callback);
+    traced.hashState(entry.getIndex(), stateHash);
     traced.appliedUpTo(entry.getIndex());
     return reply;
   }

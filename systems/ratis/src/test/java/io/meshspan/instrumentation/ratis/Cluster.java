@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -112,6 +113,7 @@ final class Cluster implements AutoCloseable {
   final class Member {
     final RaftPeer peer;
     final Recorded recorded = new Recorded();
+    volatile Function<Ledger, String> stateHash = ledger -> null;
     Ledger ledger;
     RaftServer server;
 
@@ -137,7 +139,7 @@ final class Cluster implements AutoCloseable {
               .setGroup(group)
               .setProperties(properties)
               .setParameters(parameters)
-              .setStateMachine(ratis.traced(ledger))
+              .setStateMachine(ratis.traced(ledger, index -> stateHash.apply(ledger)))
               .setOption(RaftStorage.StartupOption.RECOVER)
               .build();
       server.start();

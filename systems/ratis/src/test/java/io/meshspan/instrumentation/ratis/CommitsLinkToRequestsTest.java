@@ -2,6 +2,7 @@ package io.meshspan.instrumentation.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.meshspan.api.Meshspan;
@@ -67,6 +68,39 @@ final class CommitsLinkToRequestsTest {
           .isEqualTo(cluster.group.getGroupId().getUuid().toString());
       assertThat(Recorded.value(commit, "mesh.node.id")).isEqualTo("node-" + member.id());
       assertThat(commit.getParentSpanContext().isValid()).isFalse();
+    }
+  }
+
+  @Test
+  void aStateHashIsOnTheCommitOfItsEntryAndOneThatThrowsHarmsNoWrite() throws Exception {
+    for (Cluster.Member member : cluster.members) {
+      member.stateHash =
+          ledger ->
+              switch (ledger.applied.size()) {
+                case 1 -> throw new IllegalStateException("no hash");
+                case 5 -> String.join("", ledger.texts());
+                default -> null;
+              };
+    }
+
+    List<CompletableFuture<RaftClientReply>> replies = new ArrayList<>();
+    for (char text = 'a'; text <= 'j'; text++) {
+      replies.add(client.async().send(Message.valueOf(String.valueOf(text))));
+    }
+
+    assertThat(replies).allSatisfy(reply -> assertThat(reply.get().isSuccess()).isTrue());
+    long fifth = replies.get(4).get().getLogIndex();
+    for (Cluster.Member member : cluster.members) {
+      await()
+          .atMost(Cluster.TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(member.recorded.spans(COMMIT))
+                      .filteredOn(span -> Recorded.value(span, "raft.state.hash") != null)
+                      .extracting(
+                          span -> Recorded.number(span, "raft.commit.index"),
+                          span -> Recorded.value(span, "raft.state.hash"))
+                      .containsExactly(tuple(fifth, "abcde")));
     }
   }
 
