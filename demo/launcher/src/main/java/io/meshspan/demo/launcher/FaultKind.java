@@ -137,6 +137,24 @@ public enum FaultKind {
       Parameter.NONE,
       "overflows the node's eBPF ring buffer; needs eBPF in the kernel",
       "ebpf.buffer_read with ebpf.events.lost above 0"),
+  SKIPPED_WRITE(
+      Target.NODE,
+      Mechanism.COMMAND,
+      Parameter.NONE,
+      "makes the node's state machine skip the writes of one setting",
+      "raft.commit whose raft.state.hash differs from its peers' at the same index"),
+  FORGED_PROOF(
+      Target.NODE,
+      Mechanism.COMMAND,
+      Parameter.NONE,
+      "makes the node answer with wrong Merkle proofs",
+      "ledger.merkle_proof with ledger.merkle.valid false, about every ten seconds"),
+  STALE_MODEL(
+      Target.NODE,
+      Mechanism.COMMAND,
+      Parameter.NONE,
+      "makes the node train on an old global model",
+      "fl.local_training whose fl.global_model.hash differs from the other clients'"),
   STUCK_PARTITION(
       Target.CONSUMER_GROUP,
       Mechanism.CLIENT,

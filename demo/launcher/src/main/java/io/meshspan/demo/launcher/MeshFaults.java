@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The faults of the reference mesh, which are commands to its processes. */
 final class MeshFaults implements FaultEffects {
-  /** Faults without effect unless the node forwards, submits or trains meanwhile. */
+  /** Faults without effect unless the node forwards, submits, proves or trains meanwhile. */
   private static final Set<FaultKind> NEED_AN_OPERATION =
       Set.of(
           FaultKind.ROUTING_LOOP,
@@ -15,7 +15,9 @@ final class MeshFaults implements FaultEffects {
           FaultKind.OUT_OF_GAS,
           FaultKind.STRAGGLER,
           FaultKind.LOCK_CONTENTION,
-          FaultKind.POISON);
+          FaultKind.POISON,
+          FaultKind.FORGED_PROOF,
+          FaultKind.STALE_MODEL);
 
   private final ReferenceMesh mesh;
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -11,6 +12,14 @@ import java.util.function.Function;
  * and for failed starts.
  */
 final class RandomFaultSchedule implements FaultSchedule {
+  /** Left out so that published seeds keep their faults. */
+  private static final Set<FaultKind> ONLY_ON_REQUEST =
+      Set.of(
+          FaultKind.LOCK_CONTENTION,
+          FaultKind.SKIPPED_WRITE,
+          FaultKind.FORGED_PROOF,
+          FaultKind.STALE_MODEL);
+
   private final Random random;
   private final List<FaultKind> kinds;
   private Duration nextStart = Duration.ofSeconds(15);
@@ -19,7 +28,7 @@ final class RandomFaultSchedule implements FaultSchedule {
     this.kinds =
         kinds.stream()
             .filter(kind -> !kind.isOfClients() && kind != FaultKind.LOCKED_DIRECTORY)
-            .filter(kind -> kind != FaultKind.LOCK_CONTENTION) // published seeds keep their faults
+            .filter(kind -> !ONLY_ON_REQUEST.contains(kind))
             .toList();
     this.random = random;
   }

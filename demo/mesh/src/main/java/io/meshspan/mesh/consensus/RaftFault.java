@@ -11,10 +11,14 @@ import java.util.Set;
  * @param ignoredCandidates nodes whose vote requests are dropped; if there are any, entries of
  *     leaders are dropped too, so that elections repeat
  * @param syncDelay added to each sync of the log
+ * @param skippedKey the setting whose writes the state machine ignores; empty for none
  */
 public record RaftFault(
-    Set<NodeId> ignoredPeers, Set<NodeId> ignoredCandidates, Duration syncDelay) {
-  public static final RaftFault NONE = new RaftFault(Set.of(), Set.of(), Duration.ZERO);
+    Set<NodeId> ignoredPeers,
+    Set<NodeId> ignoredCandidates,
+    Duration syncDelay,
+    String skippedKey) {
+  public static final RaftFault NONE = new RaftFault(Set.of(), Set.of(), Duration.ZERO, "");
 
   public RaftFault {
     ignoredPeers = Set.copyOf(ignoredPeers);

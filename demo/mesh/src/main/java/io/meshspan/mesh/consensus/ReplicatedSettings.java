@@ -134,8 +134,7 @@ public final class ReplicatedSettings implements AutoCloseable {
             .toList();
     RaftGroup group = RaftGroup.valueOf(GROUP_ID, peers);
     AtomicReference<RaftFault> fault = new AtomicReference<>(RaftFault.NONE);
-    SettingsStateMachine stateMachine =
-        new SettingsStateMachine(reader, observer, () -> fault.get().syncDelay());
+    SettingsStateMachine stateMachine = new SettingsStateMachine(reader, observer, fault::get);
     RaftProperties properties =
         serverProperties(addresses.listenOn(), addresses.portOf(self), directory);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
@@ -160,7 +159,7 @@ public final class ReplicatedSettings implements AutoCloseable {
             .setGroup(group)
             .setProperties(properties)
             .setParameters(parameters)
-            .setStateMachine(tracing.traced(stateMachine))
+            .setStateMachine(tracing.traced(stateMachine, stateMachine::hashAt))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     server.start();

@@ -3,7 +3,6 @@ package io.meshspan.mesh.consensus;
 import io.meshspan.instrumentation.ratis.RatisTracing;
 import io.meshspan.mesh.bytes.Bytes;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -33,11 +32,14 @@ final class SettingsStateMachine extends BaseStateMachine {
   /** Prefix of entries for {@link EntryReader}; no key of a setting starts with it. */
   private static final Bytes READER_PREFIX = Bytes.of(new byte[] {0});
 
+  /** Entries from one hash of the settings to the next: a few seconds of an idle mesh. */
+  private static final int HASH_EVERY = 5;
+
   private final Map<String, String> settings = new ConcurrentSkipListMap<>();
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final EntryReader reader;
   private final LogObserver observer;
-  private final Supplier<Duration> syncDelay;
+  private final Supplier<RaftFault> fault;
   private volatile LifeCycle.State state = LifeCycle.State.RUNNING;
   private final DataApi data =
       new DataApi() {
@@ -48,20 +50,17 @@ final class SettingsStateMachine extends BaseStateMachine {
         @Override
         public CompletableFuture<Void> flush(long index) {
           observer.beforeSync(index);
-          long delay = syncDelay.get().toMillis();
+          long delay = fault.get().syncDelay().toMillis();
           return delay == 0
               ? CompletableFuture.completedFuture(null)
               : new CompletableFuture<Void>().completeOnTimeout(null, delay, TimeUnit.MILLISECONDS);
         }
       };
 
-  /**
-   * @param syncDelay fault injection: added to each sync of the log
-   */
-  SettingsStateMachine(EntryReader reader, LogObserver observer, Supplier<Duration> syncDelay) {
+  SettingsStateMachine(EntryReader reader, LogObserver observer, Supplier<RaftFault> fault) {
     this.reader = reader;
     this.observer = observer;
-    this.syncDelay = syncDelay;
+    this.fault = fault;
   }
 
   @Override
@@ -135,11 +134,17 @@ final class SettingsStateMachine extends BaseStateMachine {
       reader.onEntry(entry.getIndex(), content.slice(READER_PREFIX.size(), content.size()));
     } else {
       SettingWrite.decode(content.toArray())
+          .filter(write -> !write.key().equals(fault.get().skippedKey()))
           .ifPresent(write -> settings.put(write.key(), write.value()));
     }
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     observer.applied(entry.getIndex(), RatisTracing.requestOf(transaction));
     return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  /** Returns the hash of the settings, or null if none is due at this index. */
+  String hashAt(long index) {
+    return index % HASH_EVERY == 0 ? "%08x".formatted(settings.toString().hashCode()) : null;
   }
 
   Map<String, String> settings() {

@@ -39,6 +39,7 @@ final class CallSpans {
     return meshspan
         .contract()
         .contractCall(to.toString(), names.functionOf(data))
+        .caller(new Address(transaction.from()).toString())
         .call(span -> record(span, execution.get()));
   }
 

@@ -52,8 +52,9 @@ record Client(
 
   private Optional<TrainedModel> train(GlobalModel global, long round) {
     try (LocalTrainingSpan span = meshspan.fl().localTraining(self.toString(), round)) {
-      span.globalModelHash(global.weights().hash());
-      Optional<TrainedModel> trained = learner.train(global.weights(), round);
+      Vector weights = learner.startingWeights(global.weights());
+      span.globalModelHash(weights.hash());
+      Optional<TrainedModel> trained = learner.train(weights, round);
       trained.ifPresentOrElse(
           model -> span.epochs(model.epochs()).examples(model.examples()).loss(model.loss()),
           () -> span.failed("too few examples yet"));

@@ -7,6 +7,11 @@ public interface Learner {
   /** The weights of a model that has not been trained. */
   Vector initialWeights();
 
+  /** The weights that a round's training starts from. */
+  default Vector startingWeights(Vector global) {
+    return global;
+  }
+
   /**
    * Trains a model on the current examples; empty if there are too few.
    *

@@ -9,6 +9,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Answers requests of neighbours about the ledger. Thread-safe. */
 public final class LedgerService {
@@ -16,10 +17,16 @@ public final class LedgerService {
   static final int MAX_RESPONSE_BYTES = 31 * 1024;
 
   private final Ledger ledger;
+  private final BooleanSupplier forgesProof;
   private final Meshspan meshspan;
 
-  public LedgerService(Ledger ledger, Meshspan meshspan) {
+  /**
+   * @param forgesProof fault injection: whether a proof is made as if the block had one more
+   *     transaction
+   */
+  public LedgerService(Ledger ledger, BooleanSupplier forgesProof, Meshspan meshspan) {
     this.ledger = ledger;
+    this.forgesProof = forgesProof;
     this.meshspan = meshspan;
   }
 
@@ -77,7 +84,10 @@ public final class LedgerService {
 
   private ResponseCodec.InclusionProof prove(
       LedgerBlock block, Digest transactionId, TraceContext trace) {
-    List<Transaction> transactions = block.transactions();
+    List<Transaction> transactions = new ArrayList<>(block.transactions());
+    if (forgesProof.getAsBoolean()) {
+      transactions.add(transactions.get(0));
+    }
     int index = transactions.stream().map(Transaction::id).toList().indexOf(transactionId);
     MerkleProof proof = MerkleTree.ofTransactions(transactions).proof(index);
     return meshspan

@@ -48,7 +48,8 @@ final class FaultCommands {
     return new RaftFault(
         partitionedFrom,
         faults.isOn(NodeFault.SPLIT_VOTE) ? otherBlocs(context.self(), context.others()) : Set.of(),
-        faults.delayOf(NodeFault.SLOW_FOLLOWER));
+        faults.delayOf(NodeFault.SLOW_FOLLOWER),
+        faults.isOn(NodeFault.SKIPPED_WRITE) ? NodeRegistration.keyOf(context.self()) : "");
   }
 
   /** The nodes of other blocs. Blocs are as large as possible without a majority. */

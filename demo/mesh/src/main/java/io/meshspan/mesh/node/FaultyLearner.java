@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Fault injection: a learner that is slow, or that poisons its models. */
-record FaultyLearner(Learner learner, NodeFaults faults) implements Learner {
+/** Fault injection: a learner that is slow, keeps an old model, or poisons its models. */
+final class FaultyLearner implements Learner {
   /** Longer than the 4 s that an aggregator waits. */
   private static final Duration DELAY = Duration.ofSeconds(6);
 
@@ -19,6 +19,24 @@ record FaultyLearner(Learner learner, NodeFaults faults) implements Learner {
 
   /** Far from a trained model's weights, which are about 1, but within the valid range. */
   private static final double POISON = 10;
+
+  private final Learner learner;
+  private final NodeFaults faults;
+  private volatile Vector latest;
+
+  FaultyLearner(Learner learner, NodeFaults faults) {
+    this.learner = learner;
+    this.faults = faults;
+    this.latest = learner.initialWeights();
+  }
+
+  @Override
+  public Vector startingWeights(Vector global) {
+    if (!faults.hits(NodeFault.STALE_MODEL)) {
+      latest = global;
+    }
+    return latest;
+  }
 
   @Override
   public Optional<TrainedModel> train(Vector weights, long round) {

@@ -10,6 +10,8 @@ enum NodeFault {
   SLOW_FOLLOWER,
   /** The node ignores leaders, and candidates outside its bloc. */
   SPLIT_VOTE,
+  /** The node does not apply the writes of one setting. */
+  SKIPPED_WRITE,
   /** The node sends messages back to where they came from. */
   ROUTING_LOOP,
   /** The node gets expired certificates. */
@@ -22,6 +24,8 @@ enum NodeFault {
   REVERT,
   /** The node's calls have too little gas. */
   OUT_OF_GAS,
+  /** The node makes Merkle proofs from a damaged copy of the block. */
+  FORGED_PROOF,
   /** The node votes only on its own proposals. */
   MISSED_QUORUM,
   /** Training takes longer than a round. */
@@ -30,6 +34,8 @@ enum NodeFault {
   LOCK_CONTENTION,
   /** The node sends poisoned model updates. */
   POISON,
+  /** The node keeps training on an old model. */
+  STALE_MODEL,
   /** The sensors of the autonomic loop hang. */
   STALL,
   /** The node makes more system calls than fit the ring buffer in the kernel. */

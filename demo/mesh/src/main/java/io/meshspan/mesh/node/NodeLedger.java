@@ -42,9 +42,9 @@ final class NodeLedger implements AutoCloseable {
   private final DeploymentSteps deployment;
   private final EvmExecution evm;
   private final Ledger ledger;
-  private final LedgerService service;
   private final Meshspan meshspan;
   private volatile Member member; // set by join()
+  private volatile LedgerService service; // set by join()
 
   /** The node's access to the contracts. */
   record Member(
@@ -57,7 +57,6 @@ final class NodeLedger implements AutoCloseable {
     this.evm = evm;
     this.ledger = ledger;
     this.meshspan = meshspan;
-    this.service = new LedgerService(ledger, meshspan);
   }
 
   /**
@@ -111,11 +110,12 @@ final class NodeLedger implements AutoCloseable {
   }
 
   /**
-   * Gives the node a wallet: it can submit transactions now.
+   * Gives the node a wallet: it can submit transactions and answer its neighbours now.
    *
-   * @param faults to inject into its calls
+   * @param faults to inject into its calls and proofs
    */
   void join(ReplicatedSettings settings, NodeFaults faults) {
+    service = new LedgerService(ledger, () -> faults.hits(NodeFault.FORGED_PROOF), meshspan);
     Wallet wallet = wallet(accountOf(self), settings);
     Wallet deployer = wallet(deployment.founder(), settings);
     member =

@@ -43,8 +43,12 @@ final class NodeRegistration {
     CompletableFuture<Long> written =
         weightIsMissing
             ? write(LOSS_WEIGHT, Double.toString(DEFAULT_LOSS_WEIGHT))
-            : write("node." + self, registryEntry(counts.get()));
+            : write(keyOf(self), registryEntry(counts.get()));
     var unused = written.whenComplete((index, failure) -> writing.set(false));
+  }
+
+  static String keyOf(NodeId node) {
+    return "node." + node;
   }
 
   private static String registryEntry(ForwardingCounts messages) {

@@ -133,7 +133,7 @@ class ReplicatedSettingsTest {
     NodeId alone = leader();
     for (NodeId node : NODES) {
       Set<NodeId> beyond = node.equals(alone) ? othersThan(alone) : Set.of(alone);
-      running.get(node).injectFault(new RaftFault(beyond, Set.of(), Duration.ZERO));
+      running.get(node).injectFault(new RaftFault(beyond, Set.of(), Duration.ZERO, ""));
     }
     NodeId near = othersThan(alone).iterator().next();
     await().atMost(60, SECONDS).until(() -> running.get(alone).state().leader().isEmpty());
@@ -154,13 +154,15 @@ class ReplicatedSettingsTest {
     for (NodeId node : othersThan(unheard)) {
       Set<NodeId> rivals =
           othersThan(node).stream().filter(other -> !other.equals(unheard)).collect(toSet());
-      running.get(node).injectFault(new RaftFault(Set.of(), rivals, Duration.ZERO));
+      running.get(node).injectFault(new RaftFault(Set.of(), rivals, Duration.ZERO, ""));
     }
-    running.get(unheard).injectFault(new RaftFault(othersThan(unheard), Set.of(), Duration.ZERO));
+    running
+        .get(unheard)
+        .injectFault(new RaftFault(othersThan(unheard), Set.of(), Duration.ZERO, ""));
     await().atMost(60, SECONDS).until(() -> running.get(unheard).state().isLeader());
 
     for (NodeId node : othersThan(unheard)) {
-      running.get(node).injectFault(new RaftFault(Set.of(unheard), Set.of(), Duration.ZERO));
+      running.get(node).injectFault(new RaftFault(Set.of(unheard), Set.of(), Duration.ZERO, ""));
     }
     running.get(NODES.get(1)).write("a", "1").get(60, SECONDS);
     running.values().forEach(settings -> settings.injectFault(RaftFault.NONE));
@@ -176,7 +178,7 @@ class ReplicatedSettingsTest {
     running.get(one).write("before", "1").get(60, TimeUnit.SECONDS);
     running.forEach(
         (node, settings) ->
-            settings.injectFault(new RaftFault(Set.of(), othersThan(node), Duration.ZERO)));
+            settings.injectFault(new RaftFault(Set.of(), othersThan(node), Duration.ZERO, "")));
     assertThat(running.get(one).write("meanwhile", "2")).failsWithin(Duration.ofMinutes(2));
     running.values().forEach(settings -> settings.injectFault(RaftFault.NONE));
     await()

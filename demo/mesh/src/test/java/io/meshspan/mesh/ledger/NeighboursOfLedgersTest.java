@@ -155,7 +155,7 @@ class NeighboursOfLedgersTest extends LedgersUnderTest {
   }
 
   private LedgerClient client(Ledger here, Ledger there, UnaryOperator<Bytes> way) {
-    LedgerService service = new LedgerService(there, meshspan);
+    LedgerService service = new LedgerService(there, () -> false, meshspan);
     return new LedgerClient(
         here,
         (neighbour, question, trace) -> {

@@ -98,6 +98,16 @@ class NodeFaultsTest {
   }
 
   @Test
+  void aStaleClientStartsFromItsLastModelUntilTheFaultEnds() {
+    Learner learner = new FaultyLearner(new Doubling(), faults);
+    assertThat(learner.startingWeights(Vector.of(1, 1))).isEqualTo(Vector.of(1, 1));
+    order("FAULT stale-model begin");
+    assertThat(learner.startingWeights(Vector.of(2, 2))).isEqualTo(Vector.of(1, 1));
+    order("FAULT stale-model end");
+    assertThat(learner.startingWeights(Vector.of(3, 3))).isEqualTo(Vector.of(3, 3));
+  }
+
+  @Test
   void contendedTrainingIsBlockedByTheCheckpointThread() {
     CompletableFuture<Void> seen = new CompletableFuture<>();
     faults.onHit(fault -> seen.join());

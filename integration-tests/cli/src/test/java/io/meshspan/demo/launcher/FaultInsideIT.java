@@ -63,6 +63,7 @@ final class FaultInsideIT {
       end(aloof);
       modelsThatComeLateOrPoisonedAreDoneWithout();
       whatNobodyVotesOnIsDefeatedAndTheNextProposalIsVotedOn();
+      nodesThatDisagreeAreFound();
       theNodesHaveAsMuchToSayAsWasAskedFor();
       assertThat(Files.readString(folder.resolve("faults.jsonl")))
           .contains("\"missed-quorum\",\"target\":\"mesh\"")
@@ -133,6 +134,35 @@ final class FaultInsideIT {
             tag(span, "dao.proposal.outcome").equals("defeated")
                 && tag(span, "dao.proposal.id").equals(tag(check, "dao.proposal.id")));
     awaitSpan("dao.quorum_check", span -> tag(span, "dao.quorum.reached").equals("true"));
+  }
+
+  private void nodesThatDisagreeAreFound() throws Exception {
+    Map<FaultKind, String> findings =
+        Map.of(
+            FaultKind.SKIPPED_WRITE, "diverged-replica",
+            FaultKind.FORGED_PROOF, "invalid-proof",
+            FaultKind.STALE_MODEL, "stale-model");
+    assertThat(openKinds()).doesNotContainAnyElementsOf(findings.values());
+    List<Integer> faults = findings.keySet().stream().map(kind -> begin(kind, "node-2")).toList();
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() -> assertThat(openKinds()).containsAll(findings.values()));
+    faults.forEach(this::end);
+    await()
+        .atMost(LONG) // diverged-replica stays open for five minutes
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> assertThat(openKinds()).doesNotContainAnyElementsOf(findings.values()));
+  }
+
+  private List<String> openKinds() throws IOException, InterruptedException {
+    return api.get("/api/meshspan/findings")
+        .path("findings")
+        .valueStream()
+        .filter(each -> each.path("state").asText().equals("open"))
+        .map(each -> each.path("kind").asText())
+        .toList();
   }
 
   /** Counts spans in the seconds before the last one. */
