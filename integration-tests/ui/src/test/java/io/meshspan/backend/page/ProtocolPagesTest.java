@@ -91,6 +91,14 @@ class ProtocolPagesTest {
   }
 
   @Test
+  void theMapMarksALinkThatIsDownWithoutAFinding() {
+    person.switchesTo("/protocols/mesh");
+
+    person.waits(
+        "all(document, '.map text.failure').map(each => each.textContent).join() === 'down'");
+  }
+
+  @Test
   void aReplicaThatMergesOnlyItsOwnSidesUpdatesIsBehind() {
     long start = System.currentTimeMillis() - 3 * 3_600_000;
     List<List<String>> updates =

@@ -37,8 +37,9 @@ export function withState(heard, open) {
 /**
  * @param {ReturnType<typeof withState>} nodes @param {string[][]} links pairs of names
  * @param {import('../model/incidents.js').Finding[]} open @param {string[]} [route] the nodes that a message passes
+ * @param {string[]} [down] links that an end reports as down
  */
-export function meshMap(nodes, links, open, route = []) {
+export function meshMap(nodes, links, open, route = [], down = []) {
   if (nodes.length === 0 || nodes.length > MOST_NODES) return null;
   const places = new Map(
     nodes.map(({name}, index) => {
@@ -60,7 +61,7 @@ export function meshMap(nodes, links, open, route = []) {
       subjects.includes(name) ||
       (ends.every(end => end.endsWith(`@${mesh}`)) &&
         subjects.includes(`${linkName(localName(ends[0], mesh), localName(ends[1], mesh))}@${mesh}`));
-    const fault = open.find(isAbout)?.title ?? '';
+    const fault = open.find(isAbout)?.title ?? (down.includes(name) && !isParted ? 'down' : '');
     const isUsed = hops.some(([one, other]) => linkName(one, other) === name);
     return (
       from &&

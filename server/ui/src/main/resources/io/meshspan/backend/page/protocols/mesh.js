@@ -55,6 +55,8 @@ export function panels({messages, changes, processes, routes, failures, statuses
     ...reports.filter(span => sent.length > 0 || isInUse(reports, span)).map(ends),
   ];
   const names = [...new Set([...links.flat(), ...reports.flatMap(ends)])].sort(byName);
+  const linksThatAre = (/** @type {string} */ state, /** @type {number} */ at) =>
+    states(reports, TONES, processes, at).flatMap(item => (item.to === at && item.state === state ? item.lane : []));
   /** @type {Panel} */
   const map = {
     title: sent.length > 0 ? 'Messages delivered, and round-trip time' : 'Link states, by reporting node',
@@ -74,6 +76,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
             links,
             open,
             hopsOf(route),
+            linksThatAre('down', frame.to),
           )}
         </div>`
       );
@@ -81,16 +84,11 @@ export function panels({messages, changes, processes, routes, failures, statuses
   };
   return [
     keyFigures('changes', [...messages, ...changes, ...statuses, ...views], ({to}) => {
-      const open = states(reports, TONES, processes, to).filter(item => item.to === to);
       const total = sum(sent, cell => cell.count);
       const failed = sum(messages, cell => cell.errors);
       return [
         ...(links.length + reports.length > 0 ? Object.keys(TONES) : []).map(state =>
-          culprits(
-            `Links ${state}`,
-            open.flatMap(item => (item.state === state ? item.lane : [])),
-            state === 'down' ? 'bad' : 'warn',
-          ),
+          culprits(`Links ${state}`, linksThatAre(state, to), state === 'down' ? 'bad' : 'warn'),
         ),
         total > 0 && {label: 'Failed hops', value: `${figure(failed)} of ${figure(total)}`, tone: failed ? 'warn' : ''},
       ];
