@@ -16,7 +16,9 @@ public final class FlSpans {
       var fl = sdk.meshspan().fl();
       List<TraceContext> uploads = new ArrayList<>();
       for (var client : losses.entrySet()) {
-        fl.localTraining(client.getKey(), round).run(span -> span.loss(client.getValue()));
+        try (var training = fl.localTraining(client.getKey(), round)) {
+          training.globalModelHash("9f86d081").loss(client.getValue());
+        }
         try (var upload = fl.modelUpload(client.getKey())) {
           upload.round(round);
           uploads.add(upload.trace()); // send this context with the update

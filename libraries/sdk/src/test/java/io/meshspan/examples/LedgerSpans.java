@@ -29,7 +29,7 @@ public final class LedgerSpans {
         }
       }
       try (var block = ledger.root().linkedTo(commits).blockCreation(height)) {
-        block.blockTransactions(commits.size());
+        block.blockTransactions(commits.size()).blockHash("5c504ed4").blockFinal(true);
       }
     }
   }

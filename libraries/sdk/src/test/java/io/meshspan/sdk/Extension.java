@@ -8,9 +8,12 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 
-/** An extension on the class path that changes exported spans if a test enables it. */
+/** An extension on the class path that changes or keeps exported spans if a test enables it. */
 public final class Extension implements AutoConfigurationCustomizerProvider {
   static final String SETTING = "test.extension.names";
+
+  /** While it is set, it gets each exported span. */
+  static volatile Collection<SpanData> kept;
 
   @Override
   public void customize(AutoConfigurationCustomizer customizer) {
@@ -19,6 +22,27 @@ public final class Extension implements AutoConfigurationCustomizerProvider {
             settings.getString(SETTING) == null
                 ? exporter
                 : new Naming(exporter, settings.getString(SETTING)));
+    customizer.addSpanExporterCustomizer(
+        (exporter, settings) ->
+            kept == null ? exporter : SpanExporter.composite(new Keeping(kept), exporter));
+  }
+
+  private record Keeping(Collection<SpanData> kept) implements SpanExporter {
+    @Override
+    public CompletableResultCode export(Collection<SpanData> spans) {
+      kept.addAll(spans);
+      return flush();
+    }
+
+    @Override
+    public CompletableResultCode flush() {
+      return CompletableResultCode.ofSuccess();
+    }
+
+    @Override
+    public CompletableResultCode shutdown() {
+      return flush();
+    }
   }
 
   private record Naming(SpanExporter exporter, String name) implements SpanExporter {

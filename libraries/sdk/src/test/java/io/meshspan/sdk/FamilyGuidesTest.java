@@ -20,7 +20,9 @@ import io.meshspan.examples.MlSpans;
 import io.meshspan.examples.OffsetSpans;
 import io.meshspan.examples.PartitionSpans;
 import io.meshspan.examples.RingSpans;
+import io.meshspan.testing.SpansAssert;
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -47,9 +50,12 @@ final class FamilyGuidesTest {
 
   @RegisterExtension final TemporaryProperties properties = new TemporaryProperties();
   private final Backend backend = Backend.start(BackendConfig.onFreePorts());
+  private final List<SpanData> spans = new CopyOnWriteArrayList<>();
+  private final SpansAssert recorded = SpansAssert.of(() -> spans);
 
   @AfterEach
   void stopBackend() {
+    Extension.kept = null;
     GlobalOpenTelemetry.resetForTest();
     backend.close();
   }
@@ -58,6 +64,7 @@ final class FamilyGuidesTest {
   void anInnerContractCallIsInTheTraceOfItsCaller() throws Exception {
     run(ContractSpans::main, "contract");
 
+    recorded.contract().satisfiesInvariants();
     assertThat(traces()).containsExactly("contract.call contract.call");
   }
 
@@ -65,6 +72,7 @@ final class FamilyGuidesTest {
   void votesAndTheExecutionAreTracesThatLinkToTheirProposal() throws Exception {
     run(DaoSpans::main, "dao");
 
+    recorded.dao().satisfiesInvariants();
     assertThat(traces())
         .containsExactly(
             "dao.proposal_create",
@@ -86,6 +94,7 @@ final class FamilyGuidesTest {
   void anAggregationLinksToTheUploads() throws Exception {
     run(FlSpans::main, "fl");
 
+    recorded.fl().satisfiesInvariants();
     assertThat(traces())
         .containsExactly(
             "fl.aggregation",
@@ -100,6 +109,7 @@ final class FamilyGuidesTest {
   void aCommitContinuesTheSubmittersTraceAndItsBlockLinksToIt() throws Exception {
     run(LedgerSpans::main, "ledger");
 
+    recorded.ledger().satisfiesInvariants();
     assertThat(traces()).containsExactly("ledger.block_create", "ledger.transaction_commit pay");
     assertThat(search("{ name = \"ledger.block_create\" && link:traceID != \"\" }")).hasSize(1);
   }
@@ -186,6 +196,7 @@ final class FamilyGuidesTest {
   private void run(Consumer<String[]> program) {
     GlobalOpenTelemetry.resetForTest();
     properties.set("otel.exporter.otlp.endpoint", "http://127.0.0.1:" + backend.otlpHttpPort());
+    Extension.kept = spans;
     program.accept(new String[0]);
   }
 

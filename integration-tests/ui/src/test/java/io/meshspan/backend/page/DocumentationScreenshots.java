@@ -86,6 +86,16 @@ final class DocumentationScreenshots {
   }
 
   @Test
+  void meshViews() throws IOException {
+    chromium.resize(WIDTH, 680);
+    for (String family : "mesh crdt ledger contract dao fl ml spiffe mape_k ebpf".split(" ", -1)) {
+      person.opens("/protocols/" + family + "?range=2m");
+      person.waits("all(document, '.stats').length > 0");
+      take(family + "-view");
+    }
+  }
+
+  @Test
   void meshTransaction() throws IOException {
     person.opens("/traces?range=40s&operation=ledger.transaction_commit&limit=20");
     person.clicks("a.root");
