@@ -104,13 +104,13 @@ class ProtocolPagesTest {
     List<List<String>> updates =
         List.of(List.of("a", "b", "c", "d"), List.of("a", "b"), List.of("c", "d"));
     for (int i = 0; i < updates.size(); i++) {
-      TraceScript update = new TraceScript("%032x".formatted(0xe0 + i), start + 1_000 * i);
+      TraceScript update = new TraceScript("%032x".formatted(0xe0 + i), start + 1_000L * i);
       List<String> nodes = updates.get(i);
       update.span(-1, nodes.get(0), "crdt.broadcast", "PRODUCER", 0, 10).with("crdt.key", "users");
       page.sends(update);
       for (int merge = 1; merge < nodes.size(); merge++) {
         TraceScript linking =
-            new TraceScript("%032x".formatted(0xe00 + 8 * i + merge), start + 1_000 * i);
+            new TraceScript("%032x".formatted(0xe00 + 8 * i + merge), start + 1_000L * i);
         linking
             .span(-1, nodes.get(merge), "crdt.merge", "CONSUMER", 12_000, 10)
             .with("crdt.key", "users")

@@ -63,8 +63,8 @@ public record SpanSums(
   /**
    * The spans of one step, with those of {@link SumsQuery#values} that they have.
    *
-   * @param durations null unless {@code duration} is among the values. The number of spans by
-   *     bucket; bucket n begins at 2^(n/8) ns
+   * @param durations null unless "duration" is among the values. The number of spans by bucket;
+   *     bucket n begins at 2^(n/8) ns
    */
   public record Step(
       @JsonUnwrapped Cell spans,
