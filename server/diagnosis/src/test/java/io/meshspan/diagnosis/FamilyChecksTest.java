@@ -64,29 +64,6 @@ final class FamilyChecksTest {
     assertIncidents(incidents);
   }
 
-  @Test
-  void aReplayOfTheLogDoesNotReopenADivergenceThatHasHealed() {
-    scene.gossip(NODES, END, 700);
-    for (String node : NODES) {
-      for (int index = 0; index < 700; index++) {
-        boolean isWrong = node.equals("c") && index >= 60 && index < 70;
-        scene
-            .span(node, "raft.commit", index + 3 * NODES.indexOf(node) / 10.0)
-            .with("raft.commit.index", index)
-            .with("raft.state.hash", hash(isWrong ? -index : index))
-            .add();
-      }
-    }
-    scene
-        .span("a", "raft.commit", 600)
-        .with("raft.commit.index", 65)
-        .with("raft.state.hash", hash(65))
-        .add();
-
-    assertIncidents("diverged-replica (certain)");
-    assertThat(scene.findings()).singleElement().returns(false, Finding::isOpen);
-  }
-
   /** Last-writer-wins registers. Two nodes write at once every 40 s, and gossip loses a third. */
   @ParameterizedTest
   @CsvSource({

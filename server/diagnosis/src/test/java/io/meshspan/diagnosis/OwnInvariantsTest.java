@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,40 @@ final class OwnInvariantsTest {
     apply("b", 9, 2, "z").add();
 
     assertThat(sentences(UNIQUE)).containsExactly("Index 2: a reports y; b reports z.");
+  }
+
+  /** Both nodes apply an entry every 10 s, and have differed only at index 2. */
+  private void healedViolation(IntConsumer inSecond) {
+    for (int index = 0; index < 200; index++) {
+      inSecond.accept(10 * index);
+      apply("a", 10 * index + 1, index, "x").add();
+      apply("b", 10 * index + 2, index, index == 2 ? "y" : "x").add();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, x, b, x", "b, y, b, x", "b, y, a, x", "a, x, b, y"})
+  void replaysOfTheLogDoNotRepeatAViolationThatHasEnded(
+      String first, String firstValue, String second, String secondValue) {
+    healedViolation(
+        at -> {
+          if (at == 600 || at == 1200) {
+            start(at == 600 ? first : second);
+            apply(at == 600 ? first : second, at, 2, at == 600 ? firstValue : secondValue).add();
+          }
+        });
+
+    assertThat(sentences(UNIQUE)).containsExactly("Index 2: a reports x; b reports y.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, x", "a, z", "b, z"})
+  void aViolationThatHasEndedReturnsWithAThirdValueOrWhenAProcessRepeatsItsOwn(
+      String node, String value) {
+    healedViolation(at -> {});
+    apply(node, 1995, 2, value).add();
+
+    assertThat(sentences(UNIQUE)).hasSize(2);
   }
 
   @Test

@@ -31,6 +31,12 @@ final class UniqueValues implements Comparison {
     long lastAt = NEVER;
     int spans;
 
+    /** Whether the sender has reported this value earlier. */
+    boolean isRepeatedBy(ReportedValue value) {
+      return values.stream()
+          .anyMatch(each -> each.sender().equals(value.sender()) && each.end() < value.end());
+    }
+
     void add(ReportedValue value) {
       boolean isKnown =
           values.stream()
@@ -48,7 +54,11 @@ final class UniqueValues implements Comparison {
   }
 
   /** The time {@code at} is when the sides last took turns, by the backend's clock. */
-  private record Conflict(List<Side> sides, SpanReport example, long since, long at) {}
+  private record Conflict(List<Side> sides, SpanReport example, long since, long at) {
+    boolean hasEnded(long now) {
+      return now - at > CONFIRMATION;
+    }
+  }
 
   UniqueValues(Reporter reporter, Runnable onDropped) {
     this.reporter = reporter;
@@ -64,6 +74,8 @@ final class UniqueValues implements Comparison {
             .findFirst()
             .orElseGet(Side::new);
     side.values.forEach(each -> key.group().onAgreement(each, value));
+    // A restarted node replays its log, which says nothing new about a violation that has ended.
+    boolean isReplay = side.spans > 0 && !conflicts.containsKey(key) && !side.isRepeatedBy(value);
     side.add(value);
     if (sides.isEmpty() || !sides.get(sides.size() - 1).equals(side)) {
       sides.remove(side);
@@ -71,7 +83,7 @@ final class UniqueValues implements Comparison {
       if (sides.size() > MAX_SIDES) {
         sides.remove(1);
       }
-      if (sides.size() > 1 && reporter.admits(conflicts.size(), MAX_KEYS)) {
+      if (sides.size() > 1 && !isReplay && reporter.admits(conflicts.size(), MAX_KEYS)) {
         long since = conflicts.containsKey(key) ? conflicts.get(key).since() : value.end();
         conflicts.put(key, new Conflict(sides, report, since, value.at()));
       }
@@ -82,11 +94,13 @@ final class UniqueValues implements Comparison {
   public List<Violation> violations(long now) {
     conflicts.forEach(
         (key, conflict) -> {
-          if (now - conflict.at() > CONFIRMATION) {
-            retire(key, conflict);
+          if (conflict.hasEnded(now)
+              && violationOf(key.group(), conflict).noneMatch(Violation::isRepeated)) {
+            // Unconfirmed: only the newest value is remembered.
+            conflict.sides().subList(0, conflict.sides().size() - 1).clear();
           }
         });
-    conflicts.values().removeIf(each -> each.sides().size() == 1);
+    conflicts.values().removeIf(each -> each.hasEnded(now));
     // The oldest conflict of a group stands for all.
     Map<ComparedGroup, Violation> found = new LinkedHashMap<>();
     conflicts.forEach(
@@ -96,17 +110,6 @@ final class UniqueValues implements Comparison {
           }
         });
     return List.copyOf(found.values());
-  }
-
-  /**
-   * Keeps only the newest value, and none after a violation: that value may be the wrong one, and a
-   * node that replays its log would then repeat the alert.
-   */
-  private void retire(Key key, Conflict conflict) {
-    if (violationOf(key.group(), conflict).findAny().isPresent()) {
-      byKey.remove(key);
-    }
-    conflict.sides().subList(0, conflict.sides().size() - 1).clear();
   }
 
   private Stream<Violation> violationOf(ComparedGroup group, Conflict conflict) {
