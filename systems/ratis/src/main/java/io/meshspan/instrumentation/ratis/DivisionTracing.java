@@ -29,7 +29,7 @@ final class DivisionTracing {
   private final RaftServer.Division division;
   private final RatisErrorGuard guard;
   private final RatisErrorGuard hashGuard =
-      new RatisErrorGuard("Replicas are not compared: the function for the state's hash failed.");
+      new RatisErrorGuard("A state hash is missing: the hash function failed.");
   private final Consumer<DivisionTracing> polling;
   private final FlushTimer flushes = new FlushTimer();
   private final CommitRecorder commits;

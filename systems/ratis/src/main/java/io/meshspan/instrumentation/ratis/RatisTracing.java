@@ -105,9 +105,9 @@ public final class RatisTracing {
    * Also records hashes of the state, by which the backend finds replicas that have diverged.
    *
    * @param stateHash gets an entry's index right after {@link StateMachine#applyTransaction} has
-   *     returned, on that thread. Returns the hash of the state with this entry and no later one,
-   *     or null to skip the index. All servers must skip the same indexes. Ratis's own entries take
-   *     indexes too, by default every second one.
+   *     returned a completed future, on that thread. Returns the hash of the state with this entry
+   *     and no later one, or null to skip the index. All servers must skip the same indexes.
+   *     Ratis's own entries take indexes too, by default every second one.
    */
   public StateMachine traced(StateMachine stateMachine, LongFunction<String> stateHash) {
     return new TracedStateMachine(stateMachine, stateHash, this);

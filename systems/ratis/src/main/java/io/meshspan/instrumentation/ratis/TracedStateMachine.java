@@ -123,7 +123,9 @@ final class TracedStateMachine implements StateMachine {
       throw e;
     }
     CallResults.report(reply, null, callback);
-    traced.hashState(entry.getIndex(), stateHash);
+    if (reply != null && reply.isDone()) { // otherwise the state may still lack this entry
+      traced.hashState(entry.getIndex(), stateHash);
+    }
     traced.appliedUpTo(entry.getIndex());
     return reply;
   }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.Message;
@@ -102,6 +103,25 @@ final class CommitsLinkToRequestsTest {
                           span -> Recorded.value(span, "raft.state.hash"))
                       .containsExactly(tuple(fifth, "abcde")));
     }
+  }
+
+  @Test
+  void anEntryThatIsStillBeingAppliedGetsNoStateHash() throws Exception {
+    Cluster.Member member = cluster.members.get(0);
+    List<List<String>> hashed = new CopyOnWriteArrayList<>();
+    member.stateHash =
+        ledger -> {
+          hashed.add(ledger.texts());
+          return null;
+        };
+
+    var unused = client.async().send(Message.valueOf("wait"));
+    CompletableFuture<RaftClientReply> next = client.async().send(Message.valueOf("next"));
+    await().atMost(Cluster.TIMEOUT).until(() -> !hashed.isEmpty());
+    cluster.members.forEach(each -> each.ledger.delayedReply.complete(Message.EMPTY));
+
+    assertThat(next.get().isSuccess()).isTrue();
+    assertThat(hashed).containsExactly(List.of("wait", "next"));
   }
 
   @Test

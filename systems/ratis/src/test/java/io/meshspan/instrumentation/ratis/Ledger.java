@@ -17,6 +17,7 @@ final class Ledger extends BaseStateMachine {
   }
 
   final List<Applied> applied = new CopyOnWriteArrayList<>();
+  final CompletableFuture<Message> delayedReply = new CompletableFuture<>();
 
   /** An entry as the application received it. */
   record Applied(long term, long index, String text) {}
@@ -29,6 +30,9 @@ final class Ledger extends BaseStateMachine {
     applied.add(new Applied(entry.getTerm(), entry.getIndex(), text));
     if (text.startsWith("refuse")) {
       return CompletableFuture.failedFuture(new IllegalStateException(text));
+    }
+    if (text.startsWith("wait")) {
+      return delayedReply;
     }
     return CompletableFuture.completedFuture(Message.valueOf("applied " + text));
   }
