@@ -81,6 +81,9 @@ final class Shutdown {
       closed.await(limit.plus(SPOOL_GRACE).toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       interrupted = true;
+    } catch (OutOfMemoryError e) { // no thread could start: the next call must try again
+      closing.set(false);
+      throw e;
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
