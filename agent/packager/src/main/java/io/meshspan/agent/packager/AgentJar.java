@@ -109,7 +109,7 @@ public final class AgentJar {
       Desugaring.apply(content)
           .forEach((type, file) -> output.put(RUNTIME + type + ".classdata", file));
     } else {
-      add(name, content);
+      add(name, name.startsWith("io/meshspan/") ? Desugaring.applyToRecord(content) : content);
     }
   }
 

@@ -21,6 +21,18 @@ final class Desugaring {
 
   /** Returns the new class file and those of its lambdas, by internal name. */
   static Map<String, byte[]> apply(byte[] original) {
+    return rewrite(original, true);
+  }
+
+  /**
+   * Leaves the lambdas alone. JDK 17 caches the last record whose methods it has linked, so a
+   * record of the hooks would keep an undeployed application's class loader.
+   */
+  static byte[] applyToRecord(byte[] original) {
+    return rewrite(original, false).values().iterator().next();
+  }
+
+  private static Map<String, byte[]> rewrite(byte[] original, boolean withLambdas) {
     ClassNode host = new ClassNode();
     new ClassReader(original).accept(host, 0);
     Map<String, LambdaClass> lambdas = new TreeMap<>();
@@ -29,7 +41,7 @@ final class Desugaring {
         if (!(instruction instanceof InvokeDynamicInsnNode site)) {
           continue;
         }
-        if (site.bsm.getName().equals("metafactory")) {
+        if (withLambdas && site.bsm.getName().equals("metafactory")) {
           String implemented = Type.getReturnType(site.desc) + site.name + site.bsmArgs[0];
           String name = host.name + "$$Lambda" + lambdas.size();
           method.instructions.set(

@@ -4,9 +4,9 @@ import io.meshspan.api.raft.RaftRole;
 import io.meshspan.api.raft.StatusSpan;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -25,14 +25,10 @@ final class StatusRecorder {
   private Status recorded; // null before the first span; only for the sweeping thread
   private int sweepsSinceSpan;
 
-  /**
-   * Has no type of Ratis: JDK 17 caches the component type that a record's {@code equals} has last
-   * linked, and would keep an undeployed application's class loader.
-   */
-  private record Leadership(long term, String leader) {}
+  private record Leadership(long term, RaftPeerId leader) {}
 
   /** The leader is null if the server knows none. */
-  private record Status(long term, RaftRole role, String leader) {}
+  private record Status(long term, RaftRole role, RaftPeerId leader) {}
 
   StatusRecorder(GroupMember member, RaftServer.Division division) {
     this.member = member;
@@ -42,7 +38,7 @@ final class StatusRecorder {
   /** The caller must hold the division's lock. */
   void leaderChanged() {
     DivisionInfo info = division.getInfo();
-    announced = new Leadership(info.getCurrentTerm(), Objects.toString(info.getLeaderId(), null));
+    announced = new Leadership(info.getCurrentTerm(), info.getLeaderId());
   }
 
   /** Records the status if it has changed, or if this many sweeps have passed. */
@@ -61,10 +57,10 @@ final class StatusRecorder {
     }
     long term = info.getCurrentTerm();
     RaftPeerRole role = info.getCurrentRole();
-    String leader = Objects.toString(info.getLeaderId(), null);
+    RaftPeerId leader = info.getLeaderId();
     boolean isWhole =
         (leader == null || new Leadership(term, leader).equals(announced))
-            && (role == RaftPeerRole.LEADER) == division.getId().toString().equals(leader);
+            && (role == RaftPeerRole.LEADER) == division.getId().equals(leader);
     return isWhole ? Optional.of(new Status(term, roleOf(role), leader)) : Optional.empty();
   }
 
@@ -91,7 +87,7 @@ final class StatusRecorder {
     StatusSpan span = member.spans().startedAt(now).status(status.term(), status.role());
     span.nodeId(member.nodeId()).groupId(member.groupId()).voters(voters);
     if (status.leader() != null) {
-      span.leaderId(status.leader());
+      span.leaderId(status.leader().toString());
     }
     if (commitIndex >= 0) {
       span.commitIndex(commitIndex);
