@@ -27,6 +27,8 @@ class ProtocolPagesTest {
   /** The view of exactly the recorded time. */
   private final String raft;
 
+  private final String meshWhileCut;
+
   ProtocolPagesTest(Chromium chromium) {
 
     this.person = new Person(page::url, chromium);
@@ -34,6 +36,9 @@ class ProtocolPagesTest {
     raft =
         "/protocols/raft?from=%d000000&to=%d000000"
             .formatted(recording.at(0).toEpochMilli(), recording.at(240).toEpochMilli());
+    meshWhileCut =
+        "/protocols/mesh?from=%d000000&to=%d000000"
+            .formatted(recording.at(0).toEpochMilli(), recording.at(180).toEpochMilli());
   }
 
   @BeforeEach
@@ -92,7 +97,7 @@ class ProtocolPagesTest {
 
   @Test
   void theMapMarksALinkThatIsDownWithoutAFinding() {
-    person.switchesTo("/protocols/mesh");
+    person.switchesTo(meshWhileCut);
 
     person.waits(
         "all(document, '.map text.failure').map(each => each.textContent).join() === 'down'");
