@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Client;
 import io.meshspan.backend.DataDirectory;
+import io.meshspan.backend.access.Access;
+import io.meshspan.backend.access.Certificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +36,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bench/run page}: times of views in Chromium, and of the requests that they send. */
 @EnabledIfSystemProperty(named = "page.data", matches = ".+")
@@ -79,6 +84,44 @@ final class PageBenchmark {
     Files.write(Path.of("target", "page.txt"), lines);
   }
 
+  @Test
+  @Timeout(600)
+  void distantLink(@TempDir Path data, @TempDir Path keys) throws Exception {
+    String path = "/incident/" + StoredFindings.SLOW_DISK;
+    lines.add("An incident with 100 ms round trips: its root cause, its chart");
+    try (Chromium chromium = Chromium.start(1280, 800)) {
+      chromium.delays(100);
+      try (PageUnderTest page = StoredFindings.open(data)) {
+        incident("first visit, HTTP/1.1", chromium, page.url(path), chromium::clearCache);
+        incident("second visit, HTTP/1.1", chromium, page.url(path), () -> {});
+      }
+      // Browsers use HTTP/2 only with TLS. They cache nothing from an untrusted certificate.
+      Access tls =
+          new Access(
+              Access.loopback(),
+              Optional.empty(),
+              Optional.of(Certificates.make(keys, "page", "EC").files()),
+              Set.of(),
+              Access.Unprotected.REFUSED);
+      chromium
+          .driver()
+          .executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
+      try (Backend backend =
+          Backend.start(BackendConfig.onFreePorts().withData(data).withAccess(tls))) {
+        String url = "https://localhost:" + backend.queryPort() + path;
+        incident("first visit, HTTP/2", chromium, url, chromium::clearCache);
+      }
+    }
+    Files.write(Path.of("target", "distant.txt"), lines);
+  }
+
+  private void incident(String visit, Chromium chromium, String url, Runnable before) {
+    report(
+        visit,
+        opening(chromium, url, "all(document, 'incident-timeline').length > 0", before),
+        opening(chromium, url, "all(document, 'mark-chart').length > 0", before));
+  }
+
   private void report(String what, double... millis) {
     lines.add(
         String.format(Locale.ROOT, "%-64s", what)
@@ -88,13 +131,18 @@ final class PageBenchmark {
             + " ms");
   }
 
-  /** The median time from the navigation to the frame after a condition has become true. */
   private static double opening(Chromium chromium, String url, String condition) {
+    return opening(chromium, url, condition, () -> {});
+  }
+
+  /** The median time from the navigation to the frame after a condition has become true. */
+  private static double opening(Chromium chromium, String url, String condition, Runnable before) {
     Person person = new Person(path -> path, chromium);
     return IntStream.range(0, OPENINGS)
         .mapToDouble(
             any -> {
               person.opens("about:blank");
+              before.run();
               person.opens(url);
               return ((Number)
                       person.ask(

@@ -49,10 +49,37 @@ class ViewsTest {
     assertThat(modules()).noneMatch(name -> name.contains("/page/traces/"));
   }
 
-  @SuppressWarnings("unchecked")
+  @Test
+  void theIndexNamesAllModulesOfItsViewAndASecondVisitRequestsNone() {
+    chromium.clearCache();
+    person.opens("/services");
+    person.sees("From To Calls");
+    assertThat(
+            (List<?>)
+                person.ask(
+                    "[...document.querySelectorAll('[rel=modulepreload]')].map(it => it.href)"))
+        .map(Object::toString)
+        .containsAll(files("entry.name.match(/(services|lit[a-z_-]*)\\/.*js$/)"))
+        .anyMatch(name -> name.endsWith("/css-tag.js"));
+
+    person.opens("about:blank");
+    person.opens("/services");
+    person.sees("From To Calls");
+
+    assertThat(files("entry.name.match(/[.](js|css)$/)")).isNotEmpty();
+    assertThat(files("entry.name.match(/[.](js|css)$/) && entry.transferSize > 0")).isEmpty();
+  }
+
   private List<String> modules() {
+    return files("true");
+  }
+
+  @SuppressWarnings("unchecked")
+  private List<String> files(String condition) {
     return (List<String>)
-        person.ask("performance.getEntriesByType('resource').map(entry => entry.name)");
+        person.ask(
+            "performance.getEntriesByType('resource').filter(entry => %s).map(entry => entry.name)"
+                .formatted(condition));
   }
 
   @Test

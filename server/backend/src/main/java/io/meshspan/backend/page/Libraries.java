@@ -1,6 +1,5 @@
 package io.meshspan.backend.page;
 
-import io.meshspan.backend.http.BasePath;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
@@ -50,16 +48,25 @@ record Libraries(Map<String, String> versions) {
     return new Libraries(versions);
   }
 
-  /** Maps import names to paths with the version, which browsers can cache. */
-  String importMap(BasePath base) {
-    StringJoiner map = new StringJoiner(",", "{\"imports\":{", "}}");
+  /** Paths with the version, by import name. A name that ends in a slash is a folder's. */
+  Map<String, String> imports() {
+    Map<String, String> imports = new LinkedHashMap<>();
     for (Module module : Module.values()) {
-      String folder =
-          base.prefix() + "/lib/" + module.webJar + "/" + versions.get(module.webJar) + "/";
-      map.add("\"" + module.imported + "\":\"" + folder + module.main + "\"");
-      map.add("\"" + module.imported + "/\":\"" + folder + "\"");
+      String folder = "/lib/" + module.webJar + "/" + versions.get(module.webJar) + "/";
+      imports.put(module.imported, folder + module.main);
+      imports.put(module.imported + "/", folder);
     }
-    return map.toString();
+    return imports;
+  }
+
+  /** The path of an import, such as {@code lit/directives/keyed.js}. */
+  Optional<String> pathOf(String name) {
+    return imports().entrySet().stream()
+        .filter(
+            it ->
+                it.getKey().endsWith("/") ? name.startsWith(it.getKey()) : name.equals(it.getKey()))
+        .map(it -> it.getValue() + name.substring(it.getKey().length()))
+        .findFirst();
   }
 
   /** The class path resource for a path below {@code /lib/}, if its version is in use. */

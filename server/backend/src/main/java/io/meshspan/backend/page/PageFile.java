@@ -1,5 +1,7 @@
 package io.meshspan.backend.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpHeaders;
@@ -7,6 +9,7 @@ import com.linecorp.armeria.server.file.HttpFile;
 import com.linecorp.armeria.server.file.HttpFileBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -19,10 +22,13 @@ import java.util.zip.GZIPOutputStream;
 record PageFile(HttpFile plain, HttpFile gzip) {
   private static final Pattern ZERO_WEIGHT = Pattern.compile("q=0(\\.0*)?");
 
-  static PageFile of(byte[] content, HttpHeaders headers) throws IOException {
+  static PageFile of(String text, HttpHeaders headers) {
+    byte[] content = text.getBytes(UTF_8);
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
       out.write(content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return new PageFile(
         builder(content, headers).build(),

@@ -1,7 +1,5 @@
 package io.meshspan.backend.page;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpRequest;
@@ -13,14 +11,12 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.file.HttpFile;
 import io.meshspan.backend.http.BasePath;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -34,11 +30,9 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * <p>Thread-safe. A file is read and compressed at its first request, and has an entity tag.
- * Browsers may cache libraries for a year, since their path contains the version.
+ * Browsers may cache those below {@code /lib/} for a year, since their path contains a version.
  */
 public final class PageService implements HttpService {
-  private static final String FOLDER = "io/meshspan/backend/page/";
-  private static final String INDEX = FOLDER + "index.html";
   private static final Pattern DEEP_LINK =
       Pattern.compile(
           "/|/index\\.html|/(traces|services?|node|incidents|brokers|topics?|consumers|group|health"
@@ -46,8 +40,6 @@ public final class PageService implements HttpService {
               + "|(trace|incident)/[^/]*)/?");
   // Browsers get the page at every other path too: the page's router decides what to show.
   private static final Pattern DOCUMENT = Pattern.compile("/(?!api/)[^.]*");
-  private static final Pattern OWN_FILE =
-      Pattern.compile("/page/((?:[a-z]+/)?[a-z][a-z-]*\\.(?:js|css))");
   // RFC 9239 §6; Armeria's constant is the older application/javascript.
   private static final MediaType JAVASCRIPT = MediaType.parse("text/javascript; charset=utf-8");
   private static final ServerCacheControl REVALIDATE =
@@ -55,69 +47,75 @@ public final class PageService implements HttpService {
   private static final ServerCacheControl CACHE_FOR_A_YEAR =
       ServerCacheControl.builder().cachePublic().maxAgeSeconds(31_536_000).immutable().build();
 
-  private final ClassLoader loader = PageService.class.getClassLoader();
-  private final Libraries libraries;
+  private final Assets assets;
+  private final ModuleGraph modules;
   private final IndexPage index;
 
-  /** By resource. Bounded, since only files on the class path are entered. */
+  /**
+   * Bounded: there is one for each path of a file on the class path, and an index for each view.
+   */
   private final Map<String, PageFile> files = new ConcurrentHashMap<>();
 
-  private PageService(Libraries libraries, IndexPage index) {
-    this.libraries = libraries;
+  private PageService(IndexPage index) {
+    this.assets = index.assets();
+    this.modules = new ModuleGraph(assets);
     this.index = index;
   }
 
   /**
-   * Reads the versions of Lit's WebJars.
+   * Reads the versions of the page and of Lit's WebJars.
    *
    * @throws IllegalStateException when a WebJar is missing on the class path
    */
   public static HttpService create(
       BasePath base, boolean hasSignOn, Optional<TraceLink> link, List<LogsLink> logs) {
-    Libraries libraries = Libraries.onClassPath();
-    return new PageService(
-        libraries, new IndexPage(base, hasSignOn, libraries.importMap(base), link, logs));
+    return new PageService(new IndexPage(base, hasSignOn, Assets.onClassPath(), link, logs));
   }
 
   @Override
   public HttpResponse serve(ServiceRequestContext ctx, HttpRequest request) throws Exception {
-    Optional<String> resource =
-        resourceAt(index.base().strip(ctx.path()), request.headers())
-            .filter(name -> files.containsKey(name) || loader.getResource(name) != null);
-    if (resource.isEmpty()) {
+    String path = index.base().strip(ctx.path());
+    if (DEEP_LINK.matcher(path).matches()
+        || (DOCUMENT.matcher(path).matches()
+            && request.headers().get(HttpHeaderNames.ACCEPT, "").startsWith("text/html"))) {
+      Optional<String> view = modules.viewAt(path);
+      return respond(ctx, request, "index " + view.orElse(""), () -> indexOf(view));
+    }
+    if (!files.containsKey(path) && assets.resource(path).isEmpty()) {
       return HttpResponse.of(
           HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, "There is no such page.");
     }
+    return respond(ctx, request, path, () -> fileAt(path));
+  }
+
+  private HttpResponse respond(
+      ServiceRequestContext ctx, HttpRequest request, String key, Supplier<PageFile> content)
+      throws Exception {
     CompletableFuture<HttpFile> file =
         CompletableFuture.supplyAsync(
-            () -> files.computeIfAbsent(resource.get(), this::read).encodedFor(request.headers()),
-            files.containsKey(resource.get()) ? Runnable::run : ctx.blockingTaskExecutor());
+            () -> files.computeIfAbsent(key, any -> content.get()).encodedFor(request.headers()),
+            files.containsKey(key) ? Runnable::run : ctx.blockingTaskExecutor());
     return HttpFile.from(file).asService().serve(ctx, request);
   }
 
-  private Optional<String> resourceAt(String path, HttpHeaders request) {
-    if (DEEP_LINK.matcher(path).matches()
-        || (DOCUMENT.matcher(path).matches()
-            && request.get(HttpHeaderNames.ACCEPT, "").startsWith("text/html"))) {
-      return Optional.of(INDEX);
-    }
-    var own = OWN_FILE.matcher(path);
-    return own.matches() ? Optional.of(FOLDER + own.group(1)) : libraries.resource(path);
+  private PageFile indexOf(Optional<String> view) {
+    return PageFile.of(
+        index.html(modules.preloadsOf(view)), headers(MediaType.HTML_UTF_8, REVALIDATE));
   }
 
-  private PageFile read(String resource) {
-    try (InputStream in = loader.getResourceAsStream(resource)) {
-      if (resource.equals(INDEX)) {
-        return PageFile.of(
-            index.html(new String(in.readAllBytes(), UTF_8)).getBytes(UTF_8),
-            headers(MediaType.HTML_UTF_8, REVALIDATE));
+  private PageFile fileAt(String path) {
+    StringBuilder content = new StringBuilder(Assets.read(assets.resource(path).orElseThrow()));
+    if (path.startsWith(assets.folder())) {
+      // At the end, they change neither line numbers nor the order in which modules run.
+      for (String module : modules.indirectImportsOf(path)) {
+        content.append("\nimport '").append(index.base().prefix()).append(module).append("';");
       }
-      MediaType type = resource.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT;
-      ServerCacheControl cache = resource.startsWith(FOLDER) ? REVALIDATE : CACHE_FOR_A_YEAR;
-      return PageFile.of(in.readAllBytes(), headers(type, cache));
-    } catch (IOException e) {
-      throw new UncheckedIOException(resource + " cannot be read from the class path", e);
     }
+    return PageFile.of(
+        content.toString(),
+        headers(
+            path.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT,
+            path.startsWith(Assets.UNVERSIONED) ? REVALIDATE : CACHE_FOR_A_YEAR));
   }
 
   private HttpHeaders headers(MediaType type, ServerCacheControl cache) {

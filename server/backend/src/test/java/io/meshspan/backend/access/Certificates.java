@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A self-signed certificate for localhost and its key, both in PEM, made with keytool. */
-record Certificates(Path certificate, Path key) {
+public record Certificates(Path certificate, Path key) {
   private static final char[] PASSWORD = "only for a test".toCharArray();
 
   /** By name and kind, since keytool takes a second for each. */
@@ -68,7 +68,7 @@ record Certificates(Path certificate, Path key) {
   }
 
   /** Writes the files for a key of this kind, RSA or EC. The same name gives the same key. */
-  static Certificates make(Path folder, String name, String kind) throws Exception {
+  public static Certificates make(Path folder, String name, String kind) throws Exception {
     KeyStore keys = keyStore(folder, name, kind);
     Certificates made =
         new Certificates(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
@@ -90,7 +90,7 @@ record Certificates(Path certificate, Path key) {
     Files.move(key, others.key(), StandardCopyOption.REPLACE_EXISTING);
   }
 
-  CertificateFiles files() {
+  public CertificateFiles files() {
     return CertificateFiles.read(certificate, key);
   }
 }

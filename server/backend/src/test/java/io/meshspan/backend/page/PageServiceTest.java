@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageServiceTest {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private static final String FOLDER = Assets.onClassPath().folder();
 
   @AutoClose private static final Backend BACKEND = Backend.start(BackendConfig.onFreePorts());
 
@@ -50,7 +53,7 @@ class PageServiceTest {
 
   @Test
   void everyModuleThatTheImportMapNamesIsServed() throws Exception {
-    var path = Pattern.compile("\"(/lib/[^\"]+\\.js)\"").matcher(get("/").body());
+    var path = Pattern.compile(":\"(/lib/[^\"]+\\.js)\"").matcher(get("/").body());
     int modules = 0;
     while (path.find()) {
       HttpResponse<String> module = get(path.group(1));
@@ -69,15 +72,43 @@ class PageServiceTest {
   }
 
   @Test
-  void aDeepLinkServesTheIndex() throws Exception {
-    assertThat(get("/trace/00000000000000000000000000000a01").body()).isEqualTo(get("/").body());
+  void aDeepLinkServesTheIndexWithTheModulesOfItsView() throws Exception {
+    assertThat(preloads("/trace/00000000000000000000000000000a01"))
+        .contains(FOLDER + "app.js", FOLDER + "traces/trace-view.js", FOLDER + "draw/waterfall.js")
+        .doesNotContain(FOLDER + "overview/overview-view.js");
+    assertThat(preloads("/protocols/raft")).contains(FOLDER + "protocols/protocol-view.js");
+  }
+
+  @Test
+  void onlyAPathWithTheVersionMayBeCachedForGood() throws Exception {
+    for (String module : preloads("/")) {
+      assertThat(get(module).headers().firstValue("cache-control").orElse(""))
+          .as(module)
+          .contains("immutable");
+    }
+    assertThat(get("/page/app.js").headers().firstValue("cache-control")).contains("no-cache");
+  }
+
+  @Test
+  void aViewThatIsLoadedOnDemandRequestsItsIndirectImportsAtOnce() throws Exception {
+    assertThat(get(FOLDER + "traces/trace-view.js").body())
+        .contains("\nimport '" + FOLDER + "draw/waterfall.js';")
+        .doesNotContain(FOLDER + "api.js");
+  }
+
+  private List<String> preloads(String path) throws Exception {
+    return Pattern.compile("modulepreload\" href=\"([^\"]+)")
+        .matcher(get(path).body())
+        .results()
+        .map(link -> link.group(1))
+        .toList();
   }
 
   @Test
   void aBrowserGetsThePageWhereverAViewMayBeAndOthersAreToldThatThereIsNone() throws Exception {
     HttpRequest.Builder browser = request("/nowhere").header("accept", "text/html,*/*;q=0.8");
     assertThat(CLIENT.send(browser.build(), HttpResponse.BodyHandlers.ofString()).body())
-        .isEqualTo(get("/").body());
+        .contains("<meshspan-app>");
     for (String path : new String[] {"/api/nope", "/page/nothing.js"}) {
       HttpRequest file = request(path).header("accept", "text/html").build();
       assertThat(CLIENT.send(file, HttpResponse.BodyHandlers.ofString()).statusCode())
@@ -158,6 +189,7 @@ class PageServiceTest {
         "/page/%2e%2e/%2e%2e/x.js",
         "/page/nothing.js",
         "/page/index.html",
+        "/lib/0/page/app.js",
         "/lib/lit/9.9.9/index.js",
         "/lib/lit/3.3.2/package.json",
         "/lib/../META-INF/MANIFEST.MF",
