@@ -253,7 +253,7 @@ class ProtocolPagesTest {
     person.opens("/compare?first=" + RecordedFaults.write(30));
     person.sees("Compare PUT /orders (10 ms, 8 spans) with");
     person.types("input[name=second]", RecordedFaults.write(135));
-    person.sees("400 ms oslo, slowest of 2 +392 ms, −1 span");
+    person.sees("400 ms × 2, slowest 400 ms on oslo +392 ms, −1 span");
     person.hasNoComplaintFromTheBrowser();
   }
 

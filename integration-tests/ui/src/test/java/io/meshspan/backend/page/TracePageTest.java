@@ -36,6 +36,53 @@ class TracePageTest {
     person.sees("delta_or_set");
   }
 
+  /** A request with queries of 10 ms, one after the other, which take half of its time. */
+  private String request(String name, int number, int queries, String error) {
+    TraceScript trace =
+        new TraceScript(
+            "%032x".formatted((name.hashCode() & 0xffffL) << 16 | number),
+            System.currentTimeMillis() - 7_200_000 + 1_000L * number);
+    trace.span(-1, "till", name, "SERVER", 0, queries * 20_000L - 1_000).failed(error);
+    for (int i = 0; i < queries; i++) {
+      trace.span(0, "till", "SELECT", "CLIENT", i * 10_000L, 10_000);
+    }
+    trace.lines().get(1).event("log", 1, Map.of("message", "Low stock"));
+    page.sends(trace);
+    return trace.id();
+  }
+
+  @Test
+  void theCriticalPathAndCompareAddUpRepeatedSpans() {
+    String slow = request("POST /pay", 1, 120, "");
+
+    person.opens("/trace/" + slow);
+    person.sees("Critical path, 2.4 s: 50 % SELECT × 120 on till");
+    person.opens("/compare?first=" + request("POST /pay", 2, 2, "") + "&second=" + slow);
+    person.sees("1.2 s × 120, slowest 10 ms on till");
+  }
+
+  @Test
+  void compareOffersATypicalHealthyTraceAlsoIfAllNewerOnesHaveFailed() {
+    for (int queries : new int[] {1, 3, 9}) {
+      request("POST /refund", queries, queries, "");
+    }
+    String failed = "";
+    for (int number = 10; number < 25; number++) {
+      failed = request("POST /refund", number, 1, "declined");
+    }
+
+    person.opens("/compare?first=" + failed);
+
+    person.sees("59 ms, 4 spans Typical: the median of 3 traces without errors");
+  }
+
+  @Test
+  void theSearchInATraceFindsTheTextOfALog() {
+    person.opens("/trace/" + request("POST /stock", 1, 3, "") + "?find=low+STOCK");
+
+    person.sees("1 of 4 spans");
+  }
+
   @Test
   void anAttributeShowsTheBriefAndUnitThatTheRegistryGives() {
     person.opens("/trace/" + MeshTraces.MESSAGE + "?span=0000000000000001");

@@ -42,6 +42,19 @@ class ViewsTest {
   }
 
   @Test
+  void backReturnsToTheScrollPositionOfAList() {
+    person.opens("/traces?group=off&live=off");
+    person.sees("96 traces");
+    person.waits("(scrollTo(0, 1500), scrollY === 1500)");
+    person.clicks("nav a[href^='/services']");
+    person.sees("From To Calls");
+
+    person.goesBack();
+
+    person.waits("scrollY === 1500");
+  }
+
+  @Test
   void aViewThatIsNotOpenLoadsNoModule() {
     person.opens("/services");
     person.sees("From To Calls");
@@ -62,7 +75,7 @@ class ViewsTest {
         .containsAll(files("entry.name.match(/(services|lit[a-z_-]*)\\/.*js$/)"))
         .anyMatch(name -> name.endsWith("/css-tag.js"));
 
-    person.opens("about:blank");
+    person.opens("/health/live");
     person.opens("/services");
     person.sees("From To Calls");
 

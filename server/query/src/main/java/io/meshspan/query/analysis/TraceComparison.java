@@ -48,8 +48,13 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
   public record Row(
       int depth, String name, SpanKind kind, Optional<Side> first, Optional<Side> second) {}
 
-  /** Some spans, and the longest. They often run at the same time, so their sum says little. */
-  public record Side(int spanCount, long errorCount, long maxNanos, SpanId spanId, String node) {
+  /**
+   * Some spans, and the longest.
+   *
+   * @param totalNanos the time in which at least one of them ran
+   */
+  public record Side(
+      int spanCount, long errorCount, long totalNanos, long maxNanos, SpanId spanId, String node) {
     static Optional<Side> of(List<Span> spans, NodeNames names) {
       long errors = spans.stream().filter(Span::failed).count();
       return spans.stream()
@@ -57,7 +62,24 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
           .map(
               max ->
                   new Side(
-                      spans.size(), errors, max.durationNanos(), max.spanId(), names.apply(max)));
+                      spans.size(),
+                      errors,
+                      totalOf(spans),
+                      max.durationNanos(),
+                      max.spanId(),
+                      names.apply(max)));
+    }
+
+    private static long totalOf(List<Span> spans) {
+      long total = 0;
+      long reached = Long.MIN_VALUE;
+      for (Span span :
+          spans.stream().sorted(Comparator.comparingLong(Span::startEpochNanos)).toList()) {
+        long from = Math.max(reached, span.startEpochNanos());
+        reached = Math.max(from, span.startEpochNanos() + span.durationNanos());
+        total += reached - from;
+      }
+      return total;
     }
   }
 

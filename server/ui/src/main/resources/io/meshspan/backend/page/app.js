@@ -32,6 +32,8 @@ class MeshspanApp extends LitElement {
     /** @type {import('./views.js').View | undefined} */
     this.view = undefined;
     this.hasFailed = false;
+    /** @type {ResizeObserver | undefined} */
+    this.growth = undefined;
     /** @type {unknown} the module whose view is in content */
     this.shown = undefined;
     this.modules = new Loader(this, signal => this.loadModule(signal));
@@ -49,7 +51,13 @@ class MeshspanApp extends LitElement {
 
   connectedCallback() {
     super.connectedCallback();
-    window.addEventListener('popstate', () => this.readUrl());
+    window.addEventListener('popstate', () => {
+      this.readUrl();
+      this.restoreScroll(history.state?.scrollY);
+    });
+    for (const type of ['wheel', 'touchstart', 'keydown', 'pointerdown']) { // the reader has taken over
+      window.addEventListener(type, () => this.growth?.disconnect(), {passive: true});
+    }
     useUtc((new URLSearchParams(location.search).get('tz') ?? preference('zone'))?.toLowerCase() === 'utc');
     applyTheme();
     this.readUrl();
@@ -64,6 +72,18 @@ class MeshspanApp extends LitElement {
     this.view = view;
     this.url = url;
     if (isOther && view) this.modules.restart();
+  }
+
+  /** The browser restores the position before the view has its data, so this waits until it is tall enough. @param {number} [top] */
+  restoreScroll(top) {
+    this.growth?.disconnect();
+    if (!top) return;
+    this.growth = new ResizeObserver(() => {
+      if (document.documentElement.scrollHeight - innerHeight < top) return;
+      this.growth?.disconnect();
+      window.scrollTo(0, top);
+    });
+    this.growth.observe(document.body);
   }
 
   /** @param {AbortSignal} signal */
@@ -85,6 +105,8 @@ class MeshspanApp extends LitElement {
     const isOtherView = url.pathname !== location.pathname;
     if (isOtherView) keepScope(url, this.url);
     if (url.href === location.href) return;
+    this.growth?.disconnect();
+    if (isOtherView) history.replaceState({scrollY}, '');
     if (how === 'replace') history.replaceState(null, '', url);
     else history.pushState(null, '', url);
     this.readUrl();

@@ -95,8 +95,21 @@ function sections(path, rowOf, from) {
   return byRow;
 }
 
-/** The rows on the critical path with their time on it, longest first. @param {Trace} trace */
-export const criticalRows = ({critical}) => [...critical].map(([row, some]) => ({row, nanos: some.reduce((sum, [start, end]) => sum + end - start, 0)})).sort((a, b) => b.nanos - a.nanos);
+/**
+ * The operations on the critical path with their time on it, longest first. `row` is the one of their spans with the most.
+ * @param {Trace} trace
+ */
+export function criticalOperations({critical, spans, place, callee}) {
+  const rows = [...critical].map(([row, some]) => ({row, nanos: some.reduce((sum, [start, end]) => sum + end - start, 0)}));
+  /** @type {Map<string, {row: number, nanos: number, repeats: number}>} */
+  const operations = new Map();
+  for (const {row, nanos} of rows.sort((a, b) => b.nanos - a.nanos)) {
+    const key = JSON.stringify([spans[row].name, spans[row].kind, spans[row].follower, place[row], callee[row]]);
+    const known = operations.get(key) ?? {row, nanos: 0, repeats: 0};
+    operations.set(key, {row: known.row, nanos: known.nanos + nanos, repeats: known.repeats + 1});
+  }
+  return [...operations.values()].sort((a, b) => b.nanos - a.nanos);
+}
 
 /** What a node does in a span. @type {Readonly<Record<string, string>>} */
 const PARTS = Object.freeze({PRODUCER: 'sends', CONSUMER: 'receives', CLIENT: 'calls', SERVER: 'serves'});
@@ -143,14 +156,15 @@ export function places(trace) {
 /** Whether no span has a duration, so that a waterfall would have no bars. @param {Trace} trace */
 export const isInstant = ({from, to}) => from.every((start, row) => start === to[row]);
 
-/** The spans whose name, process, id or attributes contain a text. @param {Trace} trace @param {string} text */
+/** The spans whose name, process, id, attributes, events or logs contain a text. @param {Trace} trace @param {string} text */
 export function find(trace, text) {
   const wanted = text.trim().toLowerCase();
   if (!wanted) return [];
   return [...trace.spans.keys()].filter(row => {
     const span = trace.spans[row];
     const within = [span.name, trace.place[row], trace.callee[row], span.spanId,
-      ...span.attributes.flatMap((/** @type {any} */ attribute) => [attribute.key, valueText(attribute)])];
+      span.status?.message ?? '', ...span.events.map((/** @type {any} */ event) => event.name ?? ''),
+      ...[span, ...span.events].flatMap(each => each.attributes ?? []).flatMap(each => [each.key, valueText(each)])];
     return within.some(part => String(part).toLowerCase().includes(wanted));
   });
 }

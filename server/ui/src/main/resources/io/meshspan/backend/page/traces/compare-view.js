@@ -11,6 +11,10 @@ import {clock, duration} from '../model/time.js';
 
 const DEFAULTS = Object.freeze({first: '', second: ''});
 const AROUND = 600_000_000_000n;
+const MOST_OFFERS = 13;
+
+/** Enough for a stable median, and quick to read. */
+const SAMPLE = 200;
 
 /** @param {URL} url */
 export const view = url => html`<compare-view .state=${readState(url, DEFAULTS)}></compare-view>`;
@@ -65,15 +69,19 @@ class CompareView extends LitElement {
     const comparison = await api.compare(first, second || first, signal);
     if (second) return {comparison};
     const start = BigInt(comparison.first.startUnixNano);
-    const {traces} = await api.search(
-      {operation: comparison.first.name, limit: '13'},
-      {start: start - AROUND, end: start + AROUND},
-      signal,
-    );
-    return {
-      comparison,
-      others: /** @type {any[]} */ (traces).filter(trace => trace.traceId !== comparison.first.traceId),
+    const search = async (/** @type {object} */ filters) => {
+      const scope = {start: start - AROUND, end: start + AROUND};
+      const {traces} = await api.search({operation: comparison.first.name, ...filters}, scope, signal);
+      return /** @type {any[]} */ (traces).filter(trace => trace.traceId !== comparison.first.traceId);
     };
+    const [newest, succeeded] = await Promise.all([
+      search({limit: MOST_OFFERS}),
+      search({limit: SAMPLE, tags: '{"error":"false"}'}),
+    ]);
+    const healthy = succeeded.filter(trace => !trace.errorCount).sort((a, b) => a.durationNano - b.durationNano);
+    const typical = healthy[(healthy.length - 1) >> 1];
+    const others = newest.filter(trace => trace.traceId !== typical?.traceId);
+    return {comparison, others: typical ? [{...typical, among: healthy.length}, ...others] : others};
   }
 
   /** @param {Record<string, string>} change */
@@ -124,6 +132,9 @@ class CompareView extends LitElement {
                     >${clock(BigInt(trace.startUnixNano))} on ${trace.firstService}</a
                   >: ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}
                   ${trace.errorCount > 0 ? toned('failure', counted(trace.errorCount, 'error')) : ''}
+                  ${trace.among
+                    ? html`<strong>Typical:</strong> the median of ${counted(trace.among, 'trace')} without errors`
+                    : ''}
                 </li>`,
             )}
           </ul>`}
@@ -133,7 +144,10 @@ class CompareView extends LitElement {
 
 /** @param {{first: any, second: any, rows: any[], partial: boolean}} comparison */
 function differences({first, second, rows, partial}) {
-  const longest = Math.max(1, ...rows.flatMap(row => [row.first, row.second]).map(side => Number(side?.maxNano ?? 0)));
+  const longest = Math.max(
+    1,
+    ...rows.flatMap(row => [row.first, row.second]).map(side => Number(side?.totalNano ?? 0)),
+  );
   const head = (/** @type {any} */ trace) =>
     html`<th>
       <a href=${tracePath(trace.traceId)}>${clock(BigInt(trace.startUnixNano))}</a>:
@@ -142,10 +156,14 @@ function differences({first, second, rows, partial}) {
   const cell = (/** @type {any} */ trace, /** @type {any} */ side) =>
     html`<td>
       ${side
-        ? html` <a href=${tracePath(trace.traceId, {span: side.spanId})}>${duration(Number(side.maxNano))}</a>
-            <span class="muted small">${side.node}${side.spanCount > 1 ? `, slowest of ${side.spanCount}` : ''}</span>
+        ? html` <a href=${tracePath(trace.traceId, {span: side.spanId})}>${duration(Number(side.totalNano))}</a>
+            <span class="muted small"
+              >${side.spanCount > 1
+                ? `× ${side.spanCount}, slowest ${duration(Number(side.maxNano))} on `
+                : ''}${side.node}</span
+            >
             ${side.errorCount > 0 ? toned('failure', `${side.errorCount} failed`) : ''}
-            <div class="bar" .style=${`width:${(100 * side.maxNano) / longest}%`}></div>`
+            <div class="bar" .style=${`width:${(100 * side.totalNano) / longest}%`}></div>`
         : html`<span class="muted">absent</span>`}
     </td>`;
   return html`<section class="panel">
@@ -182,9 +200,9 @@ function differences({first, second, rows, partial}) {
 /** @param {any} row */
 function change({first, second}) {
   if (!first || !second) return toned('warning', first ? 'removed' : 'added');
-  const [nanos, spans] = [second.maxNano - first.maxNano, second.spanCount - first.spanCount];
+  const [nanos, spans] = [second.totalNano - first.totalNano, second.spanCount - first.spanCount];
   const signed = (/** @type {number} */ number, /** @type {string} */ text) => `${number < 0 ? '−' : '+'}${text}`;
-  const isLarge = Math.abs(nanos) > Math.max(1e6, Math.min(first.maxNano, second.maxNano));
+  const isLarge = Math.abs(nanos) > Math.max(1e6, Math.min(first.totalNano, second.totalNano));
   return toned(
     isLarge ? 'strong' : 'usual',
     signed(nanos, duration(Math.abs(nanos))) + (spans ? `, ${signed(spans, counted(Math.abs(spans), 'span'))}` : ''),

@@ -3,18 +3,19 @@ import {LitElement, html, css} from 'lit';
 import {base, marks, send} from '../parts/base.js';
 import {stats} from '../parts/stats.js';
 import {absolute, ago, count, duration, shortTime} from '../model/time.js';
-import {criticalRows, places} from '../model/trace.js';
+import {criticalOperations, places} from '../model/trace.js';
 
 const MOST_ERRORS = 3;
 const MOST_CRITICAL = 3;
 const MOST_NODES = 24;
 
-/** @param {import('../model/trace.js').Trace} trace @param {number} row on the critical path */
-function blame({spans, place, selfTimes}, row) {
-  if (spans[row].follower) return `waiting for follower ${spans[row].follower}`;
+/** @param {import('../model/trace.js').Trace} trace @param {number} row on the critical path @param {number} repeats */
+function blame({spans, place, selfTimes}, row, repeats) {
+  const times = repeats > 1 ? ` × ${count(repeats)}` : '';
+  if (spans[row].follower) return `waiting for follower ${spans[row].follower}${times}`;
   const time = selfTimes.get(row);
-  const isMost = time && 2 * Number(time.parts[0].durationNano) > Number(time.selfNano);
-  return `${spans[row].name} on ${place[row]}${isMost ? `, mostly ${time.parts[0].label}` : ''}`;
+  const isMost = repeats === 1 && time && 2 * Number(time.parts[0].durationNano) > Number(time.selfNano);
+  return `${spans[row].name}${times} on ${place[row]}${isMost ? `, mostly ${time.parts[0].label}` : ''}`;
 }
 
 /**
@@ -83,7 +84,7 @@ class TraceHeader extends LitElement {
     /** @type {any} */
     this.trace = null;
     this.hops = 0;
-    /** @type {{trace: unknown, rows: ReturnType<typeof criticalRows>} | null} */
+    /** @type {{trace: unknown, rows: ReturnType<typeof criticalOperations>} | null} */
     this.critical = null;
     /** @type {Map<string, number>} */
     this.shifts = new Map();
@@ -132,7 +133,7 @@ class TraceHeader extends LitElement {
   criticalPath() {
     /** @type {import('../model/trace.js').Trace} */
     const trace = this.trace;
-    this.critical = this.critical?.trace === trace ? this.critical : {trace, rows: criticalRows(trace)};
+    this.critical = this.critical?.trace === trace ? this.critical : {trace, rows: criticalOperations(trace)};
     const {rows} = this.critical;
     const total = rows.reduce((sum, {nanos}) => sum + nanos, 0);
     const skipped = (/** @type {number[]} */ some, /** @type {string} */ what, /** @type {string} */ why) =>
@@ -148,9 +149,9 @@ class TraceHeader extends LitElement {
             .slice(0, MOST_CRITICAL)
             .filter(({nanos}, index) => index === 0 || nanos > total / 100)
             .map(
-              ({row, nanos}) =>
+              ({row, nanos, repeats}) =>
                 html` <button @click=${() => send(this, 'choose-row', row)}>
-                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${blame(trace, row)}
+                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${blame(trace, row, repeats)}
                 </button>`,
             )}
           ${skipped(trace.beyondQuorum, 'replication', 'beyond the quorum')}
