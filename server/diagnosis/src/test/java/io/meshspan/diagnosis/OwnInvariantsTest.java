@@ -115,6 +115,18 @@ final class OwnInvariantsTest {
   }
 
   @Test
+  void aClusterThatIsSetUpAgainDoesNotInheritAViolation() {
+    healedViolation(at -> {});
+    startAll();
+    for (int index = 0; index < 20; index++) {
+      apply("a", 2100 + index, index, "z").add();
+      apply("b", 2100 + index, index, "z").add();
+    }
+
+    assertThat(sentences(UNIQUE)).hasSize(1);
+  }
+
+  @Test
   void spansWithoutTheKeyAreNotCompared() {
     scene.span("a", "apply", 0).with("state.digest", "x").add();
     scene.span("b", "apply", 0).with("state.digest", "y").add();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks {@code unique}: all spans with one key have the same value. */
@@ -74,8 +75,8 @@ final class UniqueValues implements Comparison {
             .findFirst()
             .orElseGet(Side::new);
     side.values.forEach(each -> key.group().onAgreement(each, value));
-    // A restarted node replays its log, which says nothing new about a violation that has ended.
-    boolean isReplay = side.spans > 0 && !conflicts.containsKey(key) && !side.isRepeatedBy(value);
+    boolean isKnown = side.spans > 0;
+    boolean isRepeated = side.isRepeatedBy(value);
     side.add(value);
     if (sides.isEmpty() || !sides.get(sides.size() - 1).equals(side)) {
       sides.remove(side);
@@ -83,7 +84,15 @@ final class UniqueValues implements Comparison {
       if (sides.size() > MAX_SIDES) {
         sides.remove(1);
       }
-      if (sides.size() > 1 && !isReplay && reporter.admits(conflicts.size(), MAX_KEYS)) {
+      // A violation that has ended is not revived by a restarted node that replays its log, nor by
+      // a new value that contradicts neither side.
+      boolean isNews =
+          conflicts.containsKey(key)
+              || (isKnown
+                  ? isRepeated
+                  : sides.size() == 2
+                      || sides.stream().anyMatch(it -> contradict(key.group(), side, it)));
+      if (isNews && reporter.admits(conflicts.size(), MAX_KEYS)) {
         long since = conflicts.containsKey(key) ? conflicts.get(key).since() : value.end();
         conflicts.put(key, new Conflict(sides, report, since, value.at()));
       }
@@ -94,10 +103,8 @@ final class UniqueValues implements Comparison {
   public List<Violation> violations(long now) {
     conflicts.forEach(
         (key, conflict) -> {
-          if (conflict.hasEnded(now)
-              && violationOf(key.group(), conflict).noneMatch(Violation::isRepeated)) {
-            // Unconfirmed: only the newest value is remembered.
-            conflict.sides().subList(0, conflict.sides().size() - 1).clear();
+          if (conflict.hasEnded(now)) {
+            retire(key, conflict);
           }
         });
     conflicts.values().removeIf(each -> each.hasEnded(now));
@@ -110,6 +117,16 @@ final class UniqueValues implements Comparison {
           }
         });
     return List.copyOf(found.values());
+  }
+
+  /** The sides of a confirmed violation stay, so that a replay can be told from a third value. */
+  private void retire(Key key, Conflict conflict) {
+    Optional<Violation> violation = violationOf(key.group(), conflict).findAny();
+    if (violation.isEmpty()) {
+      conflict.sides().subList(0, conflict.sides().size() - 1).clear();
+    } else if (!violation.get().isRepeated()) {
+      byKey.remove(key); // any of its values may be the wrong one
+    }
   }
 
   private Stream<Violation> violationOf(ComparedGroup group, Conflict conflict) {
