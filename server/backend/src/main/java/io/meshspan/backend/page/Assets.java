@@ -27,7 +27,7 @@ record Assets(String folder, List<String> names, Libraries libraries) {
   static final String RESOURCES = "io/meshspan/backend/page/";
   static final String INDEX = RESOURCES + "index.html";
 
-  /** The same files, for links that must outlast a version. */
+  /** The same files, for tests and for tabs that a release without checksums has opened. */
   static final String UNVERSIONED = "/page/";
 
   private static final ClassLoader LOADER = Assets.class.getClassLoader();

@@ -35,12 +35,18 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
 
   /** One of the two traces. */
   public record Header(
-      TraceId traceId, String name, @Json.UnixNano long start, long durationNanos, int spanCount) {
+      TraceId traceId,
+      String name,
+      String service,
+      @Json.UnixNano long start,
+      long durationNanos,
+      int spanCount) {
     static Header of(Trace trace) {
       long start = trace.startEpochNanos();
       long nanos = Math.max(0, trace.endEpochNanos() - start);
+      Span first = TraceSummary.first(trace);
       return new Header(
-          trace.id(), TraceSummary.first(trace).name(), start, nanos, trace.spans().size());
+          trace.id(), first.name(), first.service(), start, nanos, trace.spans().size());
     }
   }
 

@@ -7,7 +7,7 @@ import {normalize, pathTo, readState, withoutBase} from './model/route.js';
 import {keepScope} from './model/time-range.js';
 import {isUtc, useUtc} from './model/time.js';
 import {base} from './parts/base.js';
-import {Loader} from './parts/loader.js';
+import {Loader, reloadPage} from './parts/loader.js';
 import {prefer, preference} from './parts/preferences.js';
 import {Shortcuts} from './parts/shortcuts.js';
 import {applyTheme, switchTheme} from './parts/theme.js';
@@ -54,6 +54,7 @@ class MeshspanApp extends LitElement {
     window.addEventListener('popstate', () => {
       this.readUrl();
       this.restoreScroll(history.state?.scrollY);
+      history.replaceState(null, '');
     });
     for (const type of ['wheel', 'touchstart', 'keydown', 'pointerdown']) { // the reader has taken over
       window.addEventListener(type, () => this.growth?.disconnect(), {passive: true});
@@ -134,7 +135,7 @@ class MeshspanApp extends LitElement {
   }
 
   async help() {
-    await import('./parts/shortcut-help.js');
+    await import('./parts/shortcut-help.js').catch(reloadPage);
     /** @type {any} */ (this.renderRoot.querySelector('shortcut-help')).open();
   }
 

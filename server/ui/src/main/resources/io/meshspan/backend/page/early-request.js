@@ -2,7 +2,7 @@
 // A link to a trace requests it while the other modules still load. This one imports nothing, so that it runs first.
 
 /** The backend's --base-path, such as `/tracing`; usually empty. */
-export const BASE = new URL('../../..', import.meta.url).pathname.slice(0, -1);
+export const BASE = new URL('.', import.meta.url).pathname.replace(/(\/lib\/\w+)?\/page\/$/, '');
 
 /** @param {string} id */
 export const traceRequest = id => `/api/meshspan/traces/${encodeURIComponent(id)}?replications=true&compact=true`;

@@ -239,7 +239,12 @@ final class TraceTools {
 
   private static String side(TraceComparison.Side side) {
     String failed = side.errorCount() > 0 ? side.errorCount() + " failed, " : "";
-    return "%sx, %s%s on %s"
-        .formatted(side.spanCount(), failed, ToolResult.duration(side.maxNanos()), side.node());
+    String total =
+        side.totalNanos() > side.maxNanos()
+            ? "; together " + ToolResult.duration(side.totalNanos())
+            : "";
+    return "%sx, %s%s on %s%s"
+        .formatted(
+            side.spanCount(), failed, ToolResult.duration(side.maxNanos()), side.node(), total);
   }
 }

@@ -1,5 +1,6 @@
 // @ts-check
 import {html} from 'lit';
+import {reloadPage} from '../parts/loader.js';
 import {timeOf} from '../model/incidents.js';
 import {detail} from '../parts/base.js';
 import {post, removeSilence} from './requests.js';
@@ -17,7 +18,7 @@ export class Actions {
 
   /** @param {import('./silence-dialog.js').Matchers} matchers what the form starts with */
   async silence(matchers) {
-    await import('./silence-dialog.js');
+    await import('./silence-dialog.js').catch(reloadPage);
     /** @type {any} */ (this.host.renderRoot.querySelector('silence-dialog')).open(matchers);
   }
 

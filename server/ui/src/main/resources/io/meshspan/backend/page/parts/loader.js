@@ -1,12 +1,19 @@
 // @ts-check
 import {html} from 'lit';
-import {ApiError} from '../api.js';
+import {ApiError, status} from '../api.js';
 import './page-state.js';
 
 const RETRY_MILLIS = 3000;
 
 /** A live view rests three times as long as it loaded, so that an open tab does not keep the backend busy. */
 const MAX_REST_MILLIS = 12_000;
+
+/** For a module that a click needs: an upgraded backend no longer has this page's version. @param {unknown} error */
+export async function reloadPage(error) {
+  await status();
+  location.reload();
+  throw error;
+}
 
 /**
  * Reactive controller that loads what an element shows. A new load aborts the one before it, and so does leaving the

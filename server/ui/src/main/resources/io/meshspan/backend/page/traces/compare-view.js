@@ -68,17 +68,20 @@ class CompareView extends LitElement {
     const {first, second} = this.state;
     const comparison = await api.compare(first, second || first, signal);
     if (second) return {comparison};
-    const start = BigInt(comparison.first.startUnixNano);
+    const {name, service, traceId, startUnixNano} = comparison.first;
+    const start = BigInt(startUnixNano);
     const search = async (/** @type {object} */ filters) => {
       const scope = {start: start - AROUND, end: start + AROUND};
-      const {traces} = await api.search({operation: comparison.first.name, ...filters}, scope, signal);
-      return /** @type {any[]} */ (traces).filter(trace => trace.traceId !== comparison.first.traceId);
+      const {traces} = await api.search({operation: name, service, ...filters}, scope, signal);
+      return /** @type {any[]} */ (traces).filter(trace => trace.traceId !== traceId);
     };
     const [newest, succeeded] = await Promise.all([
       search({limit: MOST_OFFERS}),
       search({limit: SAMPLE, tags: '{"error":"false"}'}),
     ]);
-    const healthy = succeeded.filter(trace => !trace.errorCount).sort((a, b) => a.durationNano - b.durationNano);
+    const healthy = succeeded
+      .filter(trace => !trace.errorCount && trace.firstName === name && trace.firstService === service)
+      .sort((a, b) => a.durationNano - b.durationNano);
     const typical = healthy[(healthy.length - 1) >> 1];
     const others = newest.filter(trace => trace.traceId !== typical?.traceId);
     return {comparison, others: typical ? [{...typical, among: healthy.length}, ...others] : others};
