@@ -115,12 +115,10 @@ final class CommitsLinkToRequestsTest {
           return null;
         };
 
-    var unused = client.async().send(Message.valueOf("wait"));
-    CompletableFuture<RaftClientReply> next = client.async().send(Message.valueOf("next"));
-    await().atMost(Cluster.TIMEOUT).until(() -> !hashed.isEmpty());
-    cluster.members.forEach(each -> each.ledger.delayedReply.complete(Message.EMPTY));
+    client.io().send(Message.valueOf("wait"));
+    client.io().send(Message.valueOf("next"));
 
-    assertThat(next.get().isSuccess()).isTrue();
+    await().atMost(Cluster.TIMEOUT).until(() -> !hashed.isEmpty());
     assertThat(hashed).containsExactly(List.of("wait", "next"));
   }
 

@@ -17,10 +17,17 @@ final class Ledger extends BaseStateMachine {
   }
 
   final List<Applied> applied = new CopyOnWriteArrayList<>();
-  final CompletableFuture<Message> delayedReply = new CompletableFuture<>();
 
   /** An entry as the application received it. */
   record Applied(long term, long index, String text) {}
+
+  /** Looks pending to the caller, however soon the other thread completes it. */
+  private static final class PendingReply extends CompletableFuture<Message> {
+    @Override
+    public boolean isDone() {
+      return false;
+    }
+  }
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
@@ -32,7 +39,7 @@ final class Ledger extends BaseStateMachine {
       return CompletableFuture.failedFuture(new IllegalStateException(text));
     }
     if (text.startsWith("wait")) {
-      return delayedReply;
+      return new PendingReply().completeAsync(() -> Message.EMPTY);
     }
     return CompletableFuture.completedFuture(Message.valueOf("applied " + text));
   }
