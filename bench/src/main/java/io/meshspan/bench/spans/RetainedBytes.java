@@ -9,6 +9,7 @@ import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.lang.management.MemoryType;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -79,6 +80,10 @@ record RetainedBytes(double waitingSpan, double openTrace) {
     for (int i = 0; i < 6; i++) {
       memory.gc();
     }
-    return memory.getHeapMemoryUsage().getUsed();
+    // The current usage would include each thread's new allocation buffer, of up to megabytes.
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }
