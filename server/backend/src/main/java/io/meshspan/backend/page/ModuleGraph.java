@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Which modules import which. A browser that is told this fetches them all at once, and not with a
@@ -25,7 +23,6 @@ final class ModuleGraph {
 
   private final Assets assets;
   private final Map<String, String> views = new LinkedHashMap<>();
-  private final Map<String, List<String>> imports = new ConcurrentHashMap<>();
 
   ModuleGraph(Assets assets) {
     this.assets = assets;
@@ -42,27 +39,9 @@ final class ModuleGraph {
 
   /** All modules that the page needs before it can show a view. */
   Set<String> preloadsOf(Optional<String> view) {
-    return closureOf(Stream.concat(Stream.of(assets.folder() + "app.js"), view.stream()).toList());
-  }
-
-  /**
-   * What a module that is loaded on demand needs only through other modules, and the page does not
-   * have yet. Empty for any other module: what imports it has requested these.
-   */
-  Set<String> indirectImportsOf(String module) {
-    if (assets.names().stream()
-        .anyMatch(name -> importsOf(assets.folder() + name).contains(module))) {
-      return Set.of();
-    }
-    Set<String> indirect = closureOf(importsOf(module));
-    importsOf(module).forEach(indirect::remove);
-    indirect.removeAll(preloadsOf(Optional.empty()));
-    return indirect;
-  }
-
-  private Set<String> closureOf(List<String> modules) {
     Set<String> found = new LinkedHashSet<>();
-    modules.forEach(module -> visit(module, found));
+    visit(assets.folder() + "app.js", found);
+    view.ifPresent(module -> visit(module, found));
     return found;
   }
 
@@ -73,10 +52,6 @@ final class ModuleGraph {
   }
 
   private List<String> importsOf(String module) {
-    return imports.computeIfAbsent(module, this::parse);
-  }
-
-  private List<String> parse(String module) {
     return IMPORT
         .matcher(assets.resource(module).map(Assets::read).orElse(""))
         .results()

@@ -104,15 +104,8 @@ public final class PageService implements HttpService {
   }
 
   private PageFile fileAt(String path) {
-    StringBuilder content = new StringBuilder(Assets.read(assets.resource(path).orElseThrow()));
-    if (path.startsWith(assets.folder())) {
-      // At the end, they change neither line numbers nor the order in which modules run.
-      for (String module : modules.indirectImportsOf(path)) {
-        content.append("\nimport '").append(index.base().prefix()).append(module).append("';");
-      }
-    }
     return PageFile.of(
-        content.toString(),
+        Assets.read(assets.resource(path).orElseThrow()),
         headers(
             path.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT,
             path.startsWith(Assets.UNVERSIONED) ? REVALIDATE : CACHE_FOR_A_YEAR));

@@ -89,13 +89,6 @@ class PageServiceTest {
     assertThat(get("/page/app.js").headers().firstValue("cache-control")).contains("no-cache");
   }
 
-  @Test
-  void aViewThatIsLoadedOnDemandRequestsItsIndirectImportsAtOnce() throws Exception {
-    assertThat(get(FOLDER + "traces/trace-view.js").body())
-        .contains("\nimport '" + FOLDER + "draw/waterfall.js';")
-        .doesNotContain(FOLDER + "api.js");
-  }
-
   private List<String> preloads(String path) throws Exception {
     return Pattern.compile("modulepreload\" href=\"([^\"]+)")
         .matcher(get(path).body())

@@ -32,8 +32,6 @@ class MeshspanApp extends LitElement {
     /** @type {import('./views.js').View | undefined} */
     this.view = undefined;
     this.hasFailed = false;
-    /** @type {ResizeObserver | undefined} */
-    this.growth = undefined;
     /** @type {unknown} the module whose view is in content */
     this.shown = undefined;
     this.modules = new Loader(this, signal => this.loadModule(signal));
@@ -53,12 +51,10 @@ class MeshspanApp extends LitElement {
     super.connectedCallback();
     window.addEventListener('popstate', () => {
       this.readUrl();
-      this.restoreScroll(history.state?.scrollY);
+      const top = history.state?.scrollY;
+      if (top) import('./parts/scroll.js').then(({restoreScroll}) => restoreScroll(top));
       history.replaceState(null, '');
     });
-    for (const type of ['wheel', 'touchstart', 'keydown', 'pointerdown']) { // the reader has taken over
-      window.addEventListener(type, () => this.growth?.disconnect(), {passive: true});
-    }
     useUtc((new URLSearchParams(location.search).get('tz') ?? preference('zone'))?.toLowerCase() === 'utc');
     applyTheme();
     this.readUrl();
@@ -73,18 +69,6 @@ class MeshspanApp extends LitElement {
     this.view = view;
     this.url = url;
     if (isOther && view) this.modules.restart();
-  }
-
-  /** The browser restores the position before the view has its data, so this waits until it is tall enough. @param {number} [top] */
-  restoreScroll(top) {
-    this.growth?.disconnect();
-    if (!top) return;
-    this.growth = new ResizeObserver(() => {
-      if (document.documentElement.scrollHeight - innerHeight < top) return;
-      this.growth?.disconnect();
-      window.scrollTo(0, top);
-    });
-    this.growth.observe(document.body);
   }
 
   /** @param {AbortSignal} signal */
@@ -106,7 +90,6 @@ class MeshspanApp extends LitElement {
     const isOtherView = url.pathname !== location.pathname;
     if (isOtherView) keepScope(url, this.url);
     if (url.href === location.href) return;
-    this.growth?.disconnect();
     if (isOtherView) history.replaceState({scrollY}, '');
     if (how === 'replace') history.replaceState(null, '', url);
     else history.pushState(null, '', url);
