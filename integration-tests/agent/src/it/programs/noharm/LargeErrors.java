@@ -50,6 +50,9 @@ public final class LargeErrors extends Server {
     if (command.equals("anonymous")) {
       startThreadWithoutId();
       return "done";
+    } else if (command.equals("once")) {
+      fail("json");
+      return "done";
     } else if (command.equals("retained")) {
       System.gc();
       return garbage.stream().filter(each -> each.get() != null).count();

@@ -100,6 +100,15 @@ final class NoHarmIT {
     testBed.close();
   }
 
+  /** It precedes the bursts, in which the JVM may free an exception before the agent asks it. */
+  @Order(0)
+  @Test
+  void aLargeErrorKeepsItsOverriddenMessageWhileTheHeapHasRoom() throws Exception {
+    errors.ask("once");
+
+    testBed.awaitSpan(MESSAGE, of("errors").and(has("exception.message", "Unexpected character")));
+  }
+
   @Order(1)
   @ParameterizedTest
   @ValueSource(
@@ -121,7 +130,7 @@ final class NoHarmIT {
   @Order(2)
   @Test
   void theErrorsAreReportedAndTheirObjectsReleased() throws Exception {
-    testBed.awaitSpan(MESSAGE, of("errors").and(has("exception.message", "Unexpected character")));
+    testBed.awaitSpan(MESSAGE, of("errors").and(has("exception.type", "Rejected")));
     testBed.awaitSpan(MESSAGE, of("errors").and(has(MESSAGE + ".origin", "dead_thread")));
     testBed.awaitSpan(MESSAGE, of("errors").and(has(MESSAGE + ".text", "The plugin failed")));
 
