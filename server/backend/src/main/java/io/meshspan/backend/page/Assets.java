@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -33,15 +32,13 @@ record Assets(String folder, List<String> names, Libraries libraries) {
   private static final ClassLoader LOADER = Assets.class.getClassLoader();
 
   static Assets onClassPath() {
-    Libraries libraries = Libraries.onClassPath();
     CRC32 checksum = new CRC32();
-    // Served modules name Lit's files.
-    checksum.update(new TreeMap<>(libraries.versions()).toString().getBytes(UTF_8));
     List<String> names = listNames();
     for (String name : names) {
       checksum.update((name + read(RESOURCES + name)).getBytes(UTF_8));
     }
-    return new Assets("/lib/" + Long.toHexString(checksum.getValue()) + "/page/", names, libraries);
+    String folder = "/lib/" + Long.toHexString(checksum.getValue()) + "/page/";
+    return new Assets(folder, names, Libraries.onClassPath());
   }
 
   /** The resource at a path, if it exists and its version is in use. */
