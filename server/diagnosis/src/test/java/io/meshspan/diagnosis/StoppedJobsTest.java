@@ -131,6 +131,28 @@ final class StoppedJobsTest {
   }
 
   @Test
+  void aJobThatMovesWithTheLeaderIsNoHarmThoughEachMemberIsAService() {
+    Jvms members = new Jvms();
+    members.run("a", 0, 600, "service.name", "a");
+    members.run("b", 0, 600, "service.name", "b");
+    for (int at = 10; at < 600; at += 2) {
+      members.scene.span(at < 200 ? "a" : "b", "Rounds.invite", at).lasting(0.05).add();
+    }
+
+    assertThat(members.scene.findings()).isEmpty();
+  }
+
+  @Test
+  void aJobOfTheSameNameInAnotherServiceHidesNoStop() {
+    jvms.run("store-1", 0, 600);
+    runs("store-1", 2, 10, 200);
+    jvms.run("cart-1", 0, 600, "service.name", "cart");
+    runs("cart-1", 2, 10, 600);
+
+    assertThat(Scene.names(alerts())).containsExactly("stopped-job store");
+  }
+
+  @Test
   void workThatArrivesAtRandomMayEndForTheNight() {
     jvms.run("store-1", 0, 600);
     Random random = new Random(1);

@@ -81,7 +81,7 @@ public final class JobRule implements Rule {
 
   private record Key(Node node, String name) {}
 
-  private record Job(ServiceNodes service, String name) {}
+  private record Job(List<Object> cluster, String name) {}
 
   /** The consumer gets the cause of a finding, if a run hangs. */
   public JobRule(
@@ -160,7 +160,7 @@ public final class JobRule implements Rule {
         .forEach((service, stopped) -> report(keyOf(service), stopped, now));
   }
 
-  /** A job may move to another replica, as with a leader or a shared lock. */
+  /** A job may move to another replica or member, as with a leader or a shared lock. */
   private static boolean isObsolete(Schedule job, long completedAnywhereAt, long now) {
     return !job.isOfRunningProcess()
         || completedAnywhereAt - job.completedAt > job.overdueAfter(MINUTE)
@@ -168,7 +168,7 @@ public final class JobRule implements Rule {
   }
 
   private static Job jobOf(Schedule schedule) {
-    return new Job(schedule.node.service(), schedule.name);
+    return new Job(schedule.node.clusterKey(), schedule.name);
   }
 
   /** Its process must have sent other spans for all that time: one that shuts down does not. */
