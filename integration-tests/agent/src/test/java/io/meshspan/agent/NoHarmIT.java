@@ -100,7 +100,10 @@ final class NoHarmIT {
     testBed.close();
   }
 
-  /** It precedes the bursts, in which the JVM may free an exception before the agent asks it. */
+  /**
+   * It precedes the bursts, in which the JVM may free an exception before the agent has its
+   * message.
+   */
   @Order(0)
   @Test
   void aLargeErrorKeepsItsOverriddenMessageWhileTheHeapHasRoom() throws Exception {
@@ -130,7 +133,7 @@ final class NoHarmIT {
   @Order(2)
   @Test
   void theErrorsAreReportedAndTheirObjectsReleased() throws Exception {
-    testBed.awaitSpan(MESSAGE, of("errors").and(has("exception.type", "Rejected")));
+    testBed.awaitSpan(MESSAGE, of("errors").and(has(MESSAGE + ".text", "Cannot store the upload")));
     testBed.awaitSpan(MESSAGE, of("errors").and(has(MESSAGE + ".origin", "dead_thread")));
     testBed.awaitSpan(MESSAGE, of("errors").and(has(MESSAGE + ".text", "The plugin failed")));
 

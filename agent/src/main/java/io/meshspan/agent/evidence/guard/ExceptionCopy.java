@@ -87,10 +87,10 @@ public final class ExceptionCopy {
    */
   public ExceptionCopy complete() {
     Reference<Throwable> reference = original;
-    Throwable thrown = reference == null ? null : reference.get();
-    if (thrown != null) {
-      List<Cause> all = calls.call(CallKind.EXCEPTION, callee, () -> copy(thrown, true));
-      causes = all == null ? causes : all;
+    if (reference != null && !reference.refersTo(null)) {
+      // Only the call itself holds it: the application may need its memory while a thread starts.
+      List<Cause> all = calls.call(CallKind.EXCEPTION, callee, () -> copy(reference.get(), true));
+      causes = all == null || all.isEmpty() ? causes : all;
     }
     original = null;
     return this;
