@@ -136,20 +136,28 @@ final class StoppedJobsTest {
     members.run("a", 0, 600, "service.name", "a");
     members.run("b", 0, 600, "service.name", "b");
     for (int at = 10; at < 600; at += 2) {
-      members.scene.span(at < 200 ? "a" : "b", "Rounds.invite", at).lasting(0.05).add();
+      members
+          .scene
+          .span(at < 200 || (at > 230 && at < 400) ? "a" : "b", "Rounds.invite", at)
+          .lasting(0.05)
+          .add();
     }
 
     assertThat(members.scene.findings()).isEmpty();
   }
 
   @Test
-  void aJobOfTheSameNameInAnotherServiceHidesNoStop() {
-    jvms.run("store-1", 0, 600);
-    runs("store-1", 2, 10, 200);
-    jvms.run("cart-1", 0, 600, "service.name", "cart");
-    runs("cart-1", 2, 10, 600);
+  void aJobThatAnotherServiceHasRunAllAlongHidesNoStop() {
+    Jvms members = new Jvms();
+    members.run("store-1", 0, 600);
+    members.run("cart-1", 0, 600, "service.name", "cart");
+    for (int at = 10; at < 600; at += 2) {
+      for (String node : at < 200 ? List.of("store-1", "cart-1") : List.of("cart-1")) {
+        members.scene.span(node, "Files.clean", at).lasting(0.05).add();
+      }
+    }
 
-    assertThat(Scene.names(alerts())).containsExactly("stopped-job store");
+    assertThat(Scene.names(members.scene.findings())).containsExactly("stopped-job store");
   }
 
   @Test

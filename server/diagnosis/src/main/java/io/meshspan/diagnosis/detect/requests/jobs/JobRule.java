@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ public final class JobRule implements Rule {
 
   /** A schedule for business hours ends at a full hour, which in some time zones is a half. */
   private static final long END_OF_HOURS = 30 * MINUTE;
+
+  /** A leader that is cut off may go on for a while after its successor has begun. */
+  private static final long HANDOVER = MINUTE;
 
   /** As for failing requests. */
   private static final long NORMAL_AFTER = DAY;
@@ -81,7 +85,8 @@ public final class JobRule implements Rule {
 
   private record Key(Node node, String name) {}
 
-  private record Job(List<Object> cluster, String name) {}
+  /** A job of a service, or of a cluster. */
+  private record Job(Object owner, String name) {}
 
   /** The consumer gets the cause of a finding, if a run hangs. */
   public JobRule(
@@ -150,25 +155,42 @@ public final class JobRule implements Rule {
     }
     evaluatedAt = now;
     calledAt.values().removeIf(at -> now - at > MINUTE);
-    Map<Job, Long> completedAt = new HashMap<>();
-    schedules.values().forEach(it -> completedAt.merge(jobOf(it), it.completedAt, Math::max));
-    schedules.values().removeIf(it -> isObsolete(it, completedAt.get(jobOf(it)), now));
+    ToLongFunction<Schedule> completedAt = completedAnywhere();
+    schedules.values().removeIf(it -> isObsolete(it, completedAt.applyAsLong(it), now));
     schedules.values().stream()
-        .filter(each -> each.isRegular() && isOverdue(each, completedAt.get(jobOf(each))))
+        .filter(each -> each.isRegular() && isOverdue(each, completedAt.applyAsLong(each)))
         .collect(
             Collectors.groupingBy(it -> it.node.service(), LinkedHashMap::new, Collectors.toList()))
         .forEach((service, stopped) -> report(keyOf(service), stopped, now));
   }
 
-  /** A job may move to another replica or member, as with a leader or a shared lock. */
+  /**
+   * A job may move to another replica, as with a leader or a shared lock. A cluster's members may
+   * each be a service; there it has moved if another member has taken it up since.
+   */
+  private ToLongFunction<Schedule> completedAnywhere() {
+    Map<Job, Long> inService = new HashMap<>();
+    Map<Job, Schedule> newest = new HashMap<>();
+    for (Schedule each : schedules.values()) {
+      inService.merge(new Job(each.node.service(), each.name), each.completedAt, Math::max);
+      newest.merge(clusterJobOf(each), each, (a, b) -> a.resumedAt > b.resumedAt ? a : b);
+    }
+    return job -> {
+      Schedule successor = newest.get(clusterJobOf(job));
+      boolean hasMoved = successor.resumedAt > job.completedAt - HANDOVER;
+      long at = inService.get(new Job(job.node.service(), job.name));
+      return hasMoved ? Math.max(at, successor.completedAt) : at;
+    };
+  }
+
+  private static Job clusterJobOf(Schedule schedule) {
+    return new Job(schedule.node.clusterKey(), schedule.name);
+  }
+
   private static boolean isObsolete(Schedule job, long completedAnywhereAt, long now) {
     return !job.isOfRunningProcess()
         || completedAnywhereAt - job.completedAt > job.overdueAfter(MINUTE)
         || now - job.completedAt > job.overdueAfter(0) + NORMAL_AFTER;
-  }
-
-  private static Job jobOf(Schedule schedule) {
-    return new Job(schedule.node.clusterKey(), schedule.name);
   }
 
   /** Its process must have sent other spans for all that time: one that shuts down does not. */

@@ -56,6 +56,9 @@ final class Schedule {
   long completedAt;
   long completedEnd;
 
+  /** Its first run, or the first after a pause of several intervals. */
+  long resumedAt;
+
   /** The runs that have failed since the last one that completed, and the latest error. */
   long failures;
 
@@ -66,6 +69,7 @@ final class Schedule {
     this.name = name;
     process = node.process();
     firstAt = now;
+    resumedAt = now;
     completedAt = now;
   }
 
@@ -93,6 +97,7 @@ final class Schedule {
       failures = 0;
       hasAlert = false;
     }
+    resumedAt = (start - lastStart) / OVERDUE > interval ? now : resumedAt;
     interval = start - lastStart;
     pause = start - lastEnd;
     lastStart = start;
