@@ -16,6 +16,7 @@ import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.summary.SummaryJson;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -107,6 +108,13 @@ public final class FindingsCommand implements Callable<Integer> {
     if (isWatching && !files.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(), "--watch needs a backend; leave out the files");
+    }
+    if (files.size() == 1
+        && files.get(0).toString().matches("\\d+")
+        && !Files.exists(files.get(0))) {
+      throw new UserErrorException(
+          "there is no file %1$s. For incident %1$s, run \"findings --verbose\" or \"changes --incident %1$s\""
+              .formatted(files.get(0)));
     }
     IncidentSelection selection = new IncidentSelection(isOpenOnly, Optional.ofNullable(since));
     if (isWatching && !selection.equals(IncidentSelection.ALL)) {

@@ -142,6 +142,11 @@ final class FindingsCommandTest {
   }
 
   @Test
+  void aNumberInPlaceOfAFileIsTakenForAnIncident() {
+    assertThat(CommandOutput.of("findings", "3").err()).contains("changes --incident 3");
+  }
+
+  @Test
   void anEmptyOrMissingFileIsNotAHealthyMesh() throws IOException {
     Path empty = Files.createFile(folder.resolve("empty"));
 
