@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The failed span where a trace's failure began.
  *
- * @param exception the innermost cause of its last exception, in one line
+ * @param exception the innermost cause of its last exception, or else of its nearest ancestor's, in
+ *     one line
  */
 public record RootError(@JsonProperty("spanId") Span span, Optional<String> exception) {
   private static final int MAX_TEXT = 500;
@@ -44,12 +45,19 @@ public record RootError(@JsonProperty("spanId") Span span, Optional<String> exce
         .max(
             Comparator.comparing((Integer i) -> hasReason(tree.span(i)))
                 .thenComparingInt(i -> depth[i]))
-        .map(tree::span)
-        .map(
-            span ->
-                new RootError(
-                    span,
-                    lastException(span).map(RootError::describe).filter(text -> !text.isEmpty())));
+        .map(i -> new RootError(tree.span(i), exceptionAt(tree, i)));
+  }
+
+  /** A caller often logs what its callee has thrown. What it logged before is something else. */
+  private static Optional<String> exceptionAt(TraceTree tree, int span) {
+    long start = tree.span(span).startEpochNanos();
+    return IntStream.iterate(span, i -> i != TraceTree.NONE, tree::parent)
+        .mapToObj(
+            i -> lastException(tree.span(i)).filter(it -> i == span || it.epochNanos() >= start))
+        .flatMap(Optional::stream)
+        .map(RootError::describe)
+        .filter(text -> !text.isEmpty())
+        .findFirst();
   }
 
   private static boolean hasReason(Span span) {

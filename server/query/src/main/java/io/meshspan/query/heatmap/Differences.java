@@ -42,9 +42,9 @@ public record Differences(
   public record FieldValue(String field, String value) {}
 
   /**
-   * A value, and the shares of the compared spans that have it.
+   * A value, and the shares of the compared traces that have it.
    *
-   * @param equivalents other values that exactly the same spans have, such as the host of a pod
+   * @param equivalents other values that exactly the same traces have, such as the host of a pod
    */
   public record Difference(
       String field,

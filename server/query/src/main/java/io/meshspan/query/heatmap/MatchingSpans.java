@@ -164,7 +164,7 @@ public final class MatchingSpans {
     return spansOf(trace).stream().max(Comparator.comparingLong(Span::durationNanos));
   }
 
-  List<Span> spansOf(Trace trace) {
+  public List<Span> spansOf(Trace trace) {
     Predicate<Span> matches = SpanProjection.of(range, queries.withinMesh(predicate))::matches;
     return onTraces.map(query -> query.spans(trace)).orElse(trace.spans()).stream()
         .filter(matches)

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Counts the values of the selected spans, then the same values in the other spans, and ranks them.
- * Not thread-safe.
+ * Counts the selected traces that have each value, then the other traces, and ranks the values. A
+ * trace has the values of all its matching spans. Not thread-safe.
  */
 final class ValueCounts {
   /** What fewer traces share is an ID, or chance. */
@@ -37,21 +37,21 @@ final class ValueCounts {
 
   private static final int MAX_VALUE_LENGTH = 300;
 
+  /** The agent measures only slow spans, so these would set every slow selection apart. */
+  private static final String MEASUREMENTS = "runtime.span.";
+
   /** Of equivalent values, the one with the earliest of these prefixes is shown. */
   private static final List<String> PREFERRED =
       List.of("resource.service.name", "name", "status", "span.", "resource.service.", "resource.");
 
   private final Map<FieldValue, Count> counts = new HashMap<>();
-  private final SplittableRandom spanMarks = new SplittableRandom(0);
-  private int trace;
+  private final SplittableRandom traceMarks = new SplittableRandom(0);
 
   private static final class Count {
-    long selectedSpans;
-    long otherSpans;
     int selectedTraces;
-    int lastTrace = -1;
+    int otherTraces;
 
-    /** The sum of a random number for each span. Equal for values that the same spans have. */
+    /** The sum of a random number for each trace. Equal for values that the same traces have. */
     long fingerprint;
   }
 
@@ -59,62 +59,56 @@ final class ValueCounts {
 
   /** Adds the selected spans of one trace. */
   void addSelected(List<Span> spans) {
-    for (Span span : spans) {
-      long mark = spanMarks.nextLong();
-      for (FieldValue value : valuesOf(span)) {
-        Count count =
-            counts.size() < MAX_VALUES
-                ? counts.computeIfAbsent(value, any -> new Count())
-                : counts.get(value);
-        if (count != null) {
-          count.selectedSpans++;
-          count.selectedTraces += count.lastTrace == trace ? 0 : 1;
-          count.lastTrace = trace;
-          count.fingerprint += mark;
-        }
+    long mark = traceMarks.nextLong();
+    for (FieldValue value : valuesOf(spans)) {
+      Count count =
+          counts.size() < MAX_VALUES
+              ? counts.computeIfAbsent(value, any -> new Count())
+              : counts.get(value);
+      if (count != null) {
+        count.selectedTraces++;
+        count.fingerprint += mark;
       }
     }
-    trace++;
   }
 
-  /** Adds spans outside of the selection, after all selected ones. */
+  /** Adds the spans of one trace outside of the selection, after all selected ones. */
   void addOther(List<Span> spans) {
-    for (Span span : spans) {
-      long mark = spanMarks.nextLong();
-      for (FieldValue value : valuesOf(span)) {
-        Count count = counts.get(value);
-        if (count != null) {
-          count.otherSpans++;
-          count.fingerprint += mark;
-        }
+    long mark = traceMarks.nextLong();
+    for (FieldValue value : valuesOf(spans)) {
+      Count count = counts.get(value);
+      if (count != null) {
+        count.otherTraces++;
+        count.fingerprint += mark;
       }
     }
   }
 
-  private static Set<FieldValue> valuesOf(Span span) {
+  private static Set<FieldValue> valuesOf(List<Span> spans) {
     Set<FieldValue> values = new HashSet<>();
-    values.add(new FieldValue("name", span.name()));
-    if (span.failed()) {
-      values.add(new FieldValue("status", "error"));
+    for (Span span : spans) {
+      values.add(new FieldValue("name", span.name()));
+      if (span.failed()) {
+        values.add(new FieldValue("status", "error"));
+      }
+      add("span.", span.attributes(), values);
+      add("resource.", span.resource().attributes(), values);
     }
-    add("span.", span.attributes(), values);
-    add("resource.", span.resource().attributes(), values);
     return values;
   }
 
   private static void add(String scope, List<Attribute> attributes, Set<FieldValue> to) {
     for (Attribute attribute : attributes) {
       String text = attribute.value().text();
-      if (!text.isEmpty() && text.length() <= MAX_VALUE_LENGTH) {
+      if (!text.isEmpty()
+          && text.length() <= MAX_VALUE_LENGTH
+          && !attribute.key().startsWith(MEASUREMENTS)) {
         to.add(new FieldValue(scope + attribute.key(), text));
       }
     }
   }
 
-  /**
-   * Ranks values by the gap between the confidence intervals of their two shares. The spans of a
-   * trace are not independent, so the size of a sample is its number of traces.
-   */
+  /** Ranks values by the gap between the confidence intervals of their two shares. */
   List<Difference> differences(Side selection, Side rest) {
     if (rest.comparedSpans() == 0) {
       return List.of();
@@ -122,8 +116,8 @@ final class ValueCounts {
     List<Ranked> ranking = new ArrayList<>();
     counts.forEach(
         (value, count) -> {
-          double inside = share(count.selectedSpans, selection);
-          double outside = share(count.otherSpans, rest);
+          double inside = share(count.selectedTraces, selection);
+          double outside = share(count.otherTraces, rest);
           double gap =
               wilsonBound(inside, selection.comparedTraces(), -Z)
                   - wilsonBound(outside, rest.comparedTraces(), Z);
@@ -151,13 +145,13 @@ final class ValueCounts {
     return new Difference(
         first.value().field(),
         first.value().value(),
-        share(first.count().selectedSpans, selection),
-        share(first.count().otherSpans, rest),
+        share(first.count().selectedTraces, selection),
+        share(first.count().otherTraces, rest),
         same.stream().skip(1).limit(MAX_EQUIVALENTS).map(Ranked::value).toList());
   }
 
-  private static double share(long spans, Side side) {
-    return (double) spans / (double) side.comparedSpans();
+  private static double share(int traces, Side side) {
+    return (double) traces / side.comparedTraces();
   }
 
   private static int preference(String field) {

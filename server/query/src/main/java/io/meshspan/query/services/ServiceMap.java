@@ -49,7 +49,8 @@ public record ServiceMap(
       @JsonUnwrapped Component component,
       @JsonProperty("isEntry") boolean isEntry,
       int replicas,
-      @JsonUnwrapped Figures figures) {}
+      @JsonUnwrapped Figures figures,
+      Optional<Trend> trend) {}
 
   /** The calls from one node to another, by their names. */
   public record Edge(String from, String to, @JsonUnwrapped Figures figures) {}
@@ -62,6 +63,16 @@ public record ServiceMap(
   }
 
   public static ServiceMap of(QueryService queries, TimeRange range, int budget) {
+    return of(queries, range, budget, false);
+  }
+
+  /** Adds the trend of each service's requests. */
+  public static ServiceMap withTrends(QueryService queries, TimeRange range) {
+    return of(queries, range, TrafficReader.BUDGET, true);
+  }
+
+  private static ServiceMap of(
+      QueryService queries, TimeRange range, int budget, boolean hasTrends) {
     TrafficReader reader = new TrafficReader(queries, range, budget);
     Traffic traffic = reader.readAll();
     Optional<MeshId> mesh = queries.mesh();
@@ -75,7 +86,14 @@ public record ServiceMap(
     ComponentNames names =
         new ComponentNames(all, ComponentNames.home(mesh, all), reader.services());
 
-    List<Node> nodes = nodes(traffic, all, names, range, reader.scale());
+    List<Node> nodes =
+        nodes(
+            traffic,
+            all,
+            names,
+            range,
+            reader.scale(),
+            hasTrends && reader.scale() <= 1); // or steps are missing
     List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
     Set<Component> ends = new HashSet<>();
     shown.forEach(node -> ends.add(node.component()));
@@ -107,7 +125,12 @@ public record ServiceMap(
   }
 
   private static List<Node> nodes(
-      Traffic traffic, Set<Component> all, ComponentNames names, TimeRange range, double scale) {
+      Traffic traffic,
+      Set<Component> all,
+      ComponentNames names,
+      TimeRange range,
+      double scale,
+      boolean hasTrends) {
     Map<Component, List<ServiceRequest>> requests =
         traffic.requests.stream().collect(groupingBy(ServiceRequest::service));
     Map<Component, List<ServiceCall>> incoming =
@@ -128,7 +151,10 @@ public record ServiceMap(
                       ? served.stream().map(ServiceRequest::measurement)
                       : calls.stream().map(ServiceCall::measurement),
                   range,
-                  scale)));
+                  scale),
+              hasTrends && !served.isEmpty()
+                  ? Optional.of(Trend.of(served, range))
+                  : Optional.empty()));
     }
     nodes.sort(
         Comparator.comparing((Node node) -> !node.component().isService())

@@ -14,6 +14,8 @@ import io.meshspan.query.services.TestTraces.Draft;
 import io.meshspan.store.CollectedTempDirs;
 import io.meshspan.store.disk.DiskStore;
 import io.meshspan.store.disk.DiskStoreOptions;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
@@ -113,6 +115,23 @@ final class ServiceMapTest {
     assertThat(stock.slowTrace()).isEqualTo(stock.failedTrace()).contains(slow.trace);
     assertThat(map.edges().get(1).figures().p50Nanos()).isEqualTo(80 * MILLI);
     assertThat(map.precision()).isEqualTo(new Precision(1, false));
+  }
+
+  @Test
+  void aTrendHasTheFiguresOfEachStepAndIsGivenOnlyOnRequest() {
+    traces.request("web", "GET /", 1_100, 1_120);
+    traces.request("web", "GET /", 1_500, 1_540).failed();
+    try (MemoryStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
+      store.append(traces.spans());
+      QueryService queries = QueryService.of(store);
+
+      Trend trend = ServiceMap.withTrends(queries, MINUTE).nodes().get(0).trend().orElseThrow();
+
+      assertThat(trend.rate()).hasSize(60).startsWith(0f, 2f, 0f);
+      assertThat(trend.errorShare()).startsWith(0f, 0.5f, 0f);
+      assertThat(trend.p95Millis()).startsWith(0f, 40f, 0f);
+      assertThat(ServiceMap.of(queries, MINUTE).nodes().get(0).trend()).isEmpty();
+    }
   }
 
   @Test

@@ -35,7 +35,8 @@ record SearchResultJson(
       @JsonUnwrapped TraceSummary summary,
       Optional<ProcessName> called,
       List<NodeCount> nodes,
-      Optional<Match> match) {}
+      Optional<Match> match,
+      Optional<SpanId> matchedSpanId) {}
 
   /** The slowest matching span of a trace. */
   record Match(
@@ -79,10 +80,10 @@ record SearchResultJson(
           search.queryFor(queries),
           search.traceQl().map(SpanFilter::of).orElse(SpanFilter.NONE),
           isGrouped ? TraceLimit.newestOfEachGroup(count) : TraceLimit.newest(count),
-          trace -> write(trace, Optional.empty(), queries, json));
+          trace -> write(trace, spans, false, queries, json));
     }
     TraceLimit limit = isGrouped ? TraceLimit.withStreamsApart(count) : TraceLimit.newest(count);
-    TraceReader reader = trace -> write(trace, spans.slowestOf(trace), queries, json);
+    TraceReader reader = trace -> write(trace, spans, true, queries, json);
     return isByDuration
         ? SlowestTraces.search(
             spans, count * (isGrouped ? TraceLimit.MAX_READ_PER_SHOWN : 1) + 1, limit, reader)
@@ -90,9 +91,12 @@ record SearchResultJson(
             TraceQuery.newest(count, spans.range()), spans.traceFilter(), limit, reader);
   }
 
-  private void write(Trace trace, Optional<Span> match, QueryService queries, JsonGenerator json)
+  private void write(
+      Trace trace, MatchingSpans spans, boolean isRanked, QueryService queries, JsonGenerator json)
       throws IOException {
     TraceSummary summary = TraceSummary.of(trace, queries.classifier());
+    Optional<Span> match = isRanked ? spans.slowestOf(trace) : Optional.empty();
+    List<Span> matching = isRanked ? List.of() : spans.spansOf(trace);
     NodeNames names = NodeNames.of(queries, trace.spans());
     Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
     Optional<ProcessName> called =
@@ -103,7 +107,10 @@ record SearchResultJson(
             summary,
             called,
             NodeCount.of(trace, names),
-            match.map(span -> Match.of(span, summary))),
+            match.map(span -> Match.of(span, summary)),
+            matching.contains(summary.first())
+                ? Optional.empty()
+                : matching.stream().findFirst().map(Span::spanId)),
         json);
   }
 

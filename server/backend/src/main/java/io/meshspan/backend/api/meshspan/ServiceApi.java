@@ -18,12 +18,18 @@ import java.util.OptionalLong;
 final class ServiceApi {
   static final Map<String, View> VIEWS =
       Map.ofEntries(
-          entry("service-map", request -> ServiceMap.of(request.queries(), range(request))),
+          entry("service-map", ServiceApi::map),
           entry("service", ServiceApi::service),
           entry("senders", request -> StoredSenders.of(request.allMeshes(), range(request))),
           entry("flame-graph", ServiceApi::flameGraph));
 
   private ServiceApi() {}
+
+  private static ServiceMap map(ViewRequest request) {
+    return request.parameters().flag("trends")
+        ? ServiceMap.withTrends(request.queries(), range(request))
+        : ServiceMap.of(request.queries(), range(request));
+  }
 
   private static ServiceDetails service(ViewRequest request) {
     String name =
