@@ -40,6 +40,8 @@ public final class PageService implements HttpService {
               + "|(trace|incident)/[^/]*)/?");
   // Browsers get the page at every other path too: the page's router decides what to show.
   private static final Pattern DOCUMENT = Pattern.compile("/(?!api/)[^.]*");
+  // Only at the start of a line, where it cannot be part of a string or a regular expression.
+  private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
   // RFC 9239 §6; Armeria's constant is the older application/javascript.
   private static final MediaType JAVASCRIPT = MediaType.parse("text/javascript; charset=utf-8");
   private static final ServerCacheControl REVALIDATE =
@@ -104,11 +106,20 @@ public final class PageService implements HttpService {
   }
 
   private PageFile fileAt(String path) {
+    String resource = assets.resource(path).orElseThrow();
+    String text = Assets.read(resource);
     return PageFile.of(
-        Assets.read(assets.resource(path).orElseThrow()),
+        resource.startsWith(Assets.RESOURCES)
+            ? withoutJsDoc(text)
+            : text, // libraries keep their licenses
         headers(
             path.endsWith(".css") ? MediaType.CSS_UTF_8 : JAVASCRIPT,
             path.startsWith(Assets.UNVERSIONED) ? REVALIDATE : CACHE_FOR_A_YEAR));
+  }
+
+  /** Types and their comments are a fifth of the page's bytes. The lines keep their numbers. */
+  private static String withoutJsDoc(String text) {
+    return JS_DOC.matcher(text).replaceAll(comment -> comment.group().replaceAll("[^\\n]", ""));
   }
 
   private HttpHeaders headers(MediaType type, ServerCacheControl cache) {

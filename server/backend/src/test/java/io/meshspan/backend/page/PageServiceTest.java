@@ -89,6 +89,16 @@ class PageServiceTest {
     assertThat(get("/page/app.js").headers().firstValue("cache-control")).contains("no-cache");
   }
 
+  @Test
+  void aModuleIsServedWithoutItsTypesButWithItsLineNumbers() throws Exception {
+    String source = Assets.read(Assets.RESOURCES + "api.js");
+
+    String served = get(FOLDER + "api.js").body();
+
+    assertThat(served).contains("export async function ask(").doesNotContain("@typedef");
+    assertThat(served.lines()).hasSameSizeAs(source.lines().toList());
+  }
+
   private List<String> preloads(String path) throws Exception {
     return Pattern.compile("modulepreload\" href=\"([^\"]+)")
         .matcher(get(path).body())
