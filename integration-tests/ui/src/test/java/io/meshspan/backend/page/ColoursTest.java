@@ -113,6 +113,19 @@ class ColoursTest {
     areApart(colours, names, 0.035);
   }
 
+  @ParameterizedTest
+  @EnumSource(Chromium.Scheme.class)
+  void seriesAreSeenAndLookNeitherAlikeNorLikeAState(Chromium.Scheme scheme) {
+    Map<String, double[]> colours = resolved(scheme);
+    List<String> names = new ArrayList<>(List.of("error"));
+    IntStream.range(0, 6).forEach(number -> names.add("series-" + number));
+
+    assertThat(names).allMatch(name -> contrast(colours.get(name), colours.get("panel")) >= 3);
+    areApart(colours, names, 0.08);
+    names.set(0, "notice-line");
+    areApart(colours, names, 0.08);
+  }
+
   private static void areApart(Map<String, double[]> colours, List<String> names, double least) {
     EYES.forEach(
         (eye, matrix) -> {

@@ -72,8 +72,13 @@ class IncidentPageTest {
 
     person.sees(chart);
     person.seesMark(series, mark);
+    String shade =
+        person.ask("all(document, '.title p')[0].textContent").toString().contains("Critical")
+            ? "error"
+            : "notice-line";
     person.waits(
-        "all(document, 'mark-chart')[0].scene.areas.some(area => area.colour === 'error')");
+        "all(document, 'mark-chart')[0].scene.areas.some(area => area.colour === '%s')"
+            .formatted(shade));
     person.hasNoComplaintFromTheBrowser();
   }
 

@@ -148,7 +148,7 @@ class ModelTest {
                 + " '1', status: {code: 'ERROR'}},"
                 + span("d", "a", 5)
                 + "]});"
-                + " return [...w.visibleRows(t, new Set([1])), t.failedBelow[1]]; })");
+                + " return [...w.outlineOf(t, {closed: new Set([1]), foldOf() {}}).visible, t.failedBelow[1]]; })");
     assertThat(shown).isEqualTo(List.of(0L, 1L, 3L, 1L));
   }
 
@@ -162,7 +162,7 @@ class ModelTest {
                 + span("a", "", 0)
                 + ","
                 + span("b", "a", 1)
-                + "]}); const boxes = w.boxes(t, w.visibleRows(t, new Set()), {from: 0, to: 10,"
+                + "]}); const boxes = w.boxes(t, w.outlineOf(t, {closed: new Set(), foldOf() {}}), {from: 0, to: 10,"
                 + " top: 0, width: 1000, height: 400}); const [a, b] = boxes; return [w.hit(boxes,"
                 + " a.barX + 1, a.barY + 1).box.row, w.hit(boxes, b.barX + 1, b.barY + 1).box.row,"
                 + " w.hit(boxes, a.labelX + 2, a.y + 5).part, w.hit(boxes, 5, 399)]; })");
@@ -198,9 +198,75 @@ class ModelTest {
             + ", 9), span('c', 'b', 'n2', "
             + (receivedAt + 1)
             + ", 9)]}); const lane = w.shapeFor(1000).lane; const view = {from: 0, to: lane.width,"
-            + " top: 0, width: 1000, height: 400}; const all = w.visibleRows(t, new Set()); return"
-            + " w.hops(t, all, w.boxes(t, all, view), view).map(h => `${h.row} lane+${h.fromX -"
+            + " top: 0, width: 1000, height: 400}; const all = w.outlineOf(t, {closed: new Set(), foldOf() {}}); return"
+            + " w.hops(t, all.visible, w.boxes(t, all, view), view).map(h => `${h.row} lane+${h.fromX -"
             + " lane.x}>lane+${h.toX - lane.x} ${h.toY > h.fromY ? 'down' : 'up'}`).join(); })");
+  }
+
+  @Test
+  void aNameKeepsItsColorBesideOthersAndNoTwoShareAStyle() {
+    String styles =
+        """
+        (() => {
+          const names = Array.from({length: 12}, (_, index) => `group ${'x'.repeat(index)}`);
+          const before = m.stylesOf(names.slice(4, 8));
+          const all = m.stylesOf(names);
+          return [[...before].every(([name, {colour}]) => all.get(name).colour === colour),
+            new Set([...before.values()].map(each => each.colour)).size,
+            new Set([...all.values()].map(each => each.colour + each.dash)).size];
+        })()""";
+
+    assertThat(person.model("series-colors", styles)).isEqualTo(List.of(true, 4L, 12L));
+  }
+
+  @Test
+  void twoNamesThatWantOneColorDisplaceNoThird() {
+    String styles =
+        """
+        (() => {
+          const [one, , third] = ['pod-1', 'pod-7', 'pod-8'].map(name => m.stylesOf([name]).get(name).colour);
+          const all = m.stylesOf(['pod-1', 'pod-7', 'pod-8']);
+          return [all.get('pod-1').colour === one, all.get('pod-7').colour === one, all.get('pod-8').colour === third];
+        })()""";
+
+    assertThat(person.model("series-colors", styles)).isEqualTo(List.of(true, false, true));
+  }
+
+  @Test
+  void aStackBeginsWithTheApplicationsFramesOfTheInnermostCauseOrElseWithAServers() {
+    String frames =
+        """
+        [['java.lang.IllegalStateException: failed (twice)',
+          '\\tat org.springframework.web.Servlet.service(Servlet.java:1)',
+          '\\tat app//com.shop.Orders.place(Orders.java:7)',
+          'Caused by: java.io.IOException: closed',
+          '\\tat java.base/java.io.File.open(Native Method)',
+          '\\tat com.shop.Files$$SpringCGLIB$$0.read(<generated>)',
+          '\\tat com.shop.Files.read(Files.java:9)',
+          '\\tat com.shop.Orders.place(Orders.java:7)'],
+         ['at sun.nio.ch.File.force(File.java:2)', 'at org.apache.kafka.Log.flush(Log.java:3)']]
+          .map(lines => m.ownFrames(lines.join('\\n')).map(each => each.name).join())""";
+
+    assertThat(person.model("stacks", frames))
+        .isEqualTo(List.of("Files.read,Orders.place", "Log.flush"));
+  }
+
+  @Test
+  void aResourceHasRisenOnlyAboveItsEarlierPeak() {
+    String rises =
+        """
+        [[25, 25, 50, 100], [5, 80, 10, 70], [0, 0, 5, 0], [9, 9]].map(values => 100 * m.riseOf(
+          values.map((value, second) => ({atUnixNano: `${second}000000000`, value})), '1970-01-01T00:00:02Z', 20))""";
+
+    assertThat(person.model("node-details", rises)).isEqualTo(List.of(75L, 0L, 25L, 0L));
+  }
+
+  @Test
+  void aTraceparentLeadsToItsSpan() {
+    String header = "traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
+
+    assertThat(person.model("completion", "m.pathOfQuery('" + header + "', {})"))
+        .isEqualTo("/trace/0af7651916cd43dd8448eb211c80319c?span=b7ad6b7169203331");
   }
 
   @Test

@@ -13,9 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("browser")
 class NodePageTest {
   private final PageUnderTest page = PageUnderTest.ofNothing();
+  private final Chromium chromium;
   private final Person person;
 
   NodePageTest(Chromium chromium) {
+    this.chromium = chromium;
     person = new Person(page::url, chromium);
     person.resetsBrowser();
     RuntimeFaults.sendTo(page.backend(), 0);
@@ -74,6 +76,15 @@ class NodePageTest {
   }
 
   @Test
+  void anIncidentShowsTheStacksOfItsThreadAndOfTheLocksOwner() {
+    person.watches("/incidents");
+    person.clicks(".incident-rows a[title*=Journal]");
+
+    person.sees("Stack Journal.append");
+    person.sees("Lock owner's stack Journal.flush");
+  }
+
+  @Test
   void anUnknownNameGetsSuggestions() {
     person.opens("/node?name=index-22");
     person.clicks(".suggestions a");
@@ -102,6 +113,24 @@ class NodePageTest {
 
     person.sees("quiet No data");
     person.sees("Last span 5 min ago");
+  }
+
+  @Test
+  void theOverviewMarksAMemberThatHasFallenSilentAmongItsPeers() {
+    try (PageUnderTest own = PageUnderTest.ofNothing()) {
+      TraceScript spans =
+          new TraceScript("%032x".formatted(3), System.currentTimeMillis() - 600_000);
+      spans.span(-1, "oslo", "raft.log_flush", "INTERNAL", 0, 10);
+      spans.span(-1, "riga", "fl.local_training", "INTERNAL", 0, 10);
+      spans.span(-1, "bern", "raft.log_flush", "INTERNAL", 40_000_000, 10);
+      own.sends(spans);
+      Person reader = new Person(own::url, chromium);
+
+      reader.opens("/?live=off");
+
+      reader.sees("oslo silent");
+      assertThat(reader.count(".map .gone")).as("training has no heartbeat").isOne();
+    }
   }
 
   @Test

@@ -147,7 +147,7 @@ final class Person {
   String text() {
     return ((String) driver.executeScript(FIND + "return read(document.body)"))
         .replaceAll("[\\s\\u202f]+", " ")
-        .replaceAll(" ([,.:;)])", "$1")
+        .replaceAll(" ([,.:;)]|'s )", "$1")
         .replace("( ", "(");
   }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
 
 /** Incidents of services and dependencies: on the map, on their pages, and in the diagnosis. */
 @ExtendWith(OpenPage.class)
@@ -101,6 +102,58 @@ class ServiceIncidentsPageTest {
     person.seesAtAddress("/service?name=PostgreSQL+stock");
     person.sees("Callers Name Calls Rate Errors Median p95 stock 120");
     person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void anIncidentLeadsToTheTracesOfItsOperationAndToAHealthyOneFromBeforeIt() {
+    person.opens("/incident/" + ShopFindings.SLOW_SERVICE);
+    person.sees("Traces Slowest traces Compare with a healthy trace");
+    assertThat(person.ask("all(document, '.cause strong').map(each => each.textContent).join()"))
+        .isEqualTo("web");
+
+    person.clicks("a.slowest");
+    person.seesAtAddress("service=web&operation=GET+%2Fitems&sort=duration");
+    person.goesBack();
+    person.clicks("a.compare");
+
+    person.seesAtAddress("&second=" + Shop.trace(100));
+    assertThat(Shop.isSlow(person.address().replace("first=", "/trace/"))).isFalse();
+  }
+
+  @Test
+  void aFailureLeadsToTheFailedCallsOfItsReplica() {
+    person.opens("/incident/" + ShopFindings.FAILING_DATABASE);
+
+    person.clicks("a.failed");
+
+    person.seesAtAddress("service=stock+b&operation=UPDATE+stock&tags=error%3Dtrue");
+    person.sees("with errors");
+  }
+
+  @Test
+  void theOverviewOfAPastTimeHasTheServicesWithTheirIncidentsTrendsAndMap() throws IOException {
+    long now = System.currentTimeMillis() * 1_000_000;
+    person.opens("/?from=" + (now - 900_000_000_000L) + "&to=" + now);
+
+    person.sees("Services in this time range Requests/s Errors p95 Cause");
+    assertThat(person.count(".box.database")).isOne();
+    assertThat(person.count(".card .trend path[d*=L]"))
+        .isEqualTo(3 * person.count(".card tbody tr"));
+    assertThat(person.count("svg.map")).as("services have no ring").isZero();
+    assertThat(person.text()).doesNotContain("Other spans");
+    assertThat(Accessibility.violations(person, chromium)).isEmpty();
+  }
+
+  @Test
+  void pointingAtOneChartShowsTheValuesOfAllAtThatTime() {
+    person.opens("/service?name=web");
+    person.seesMark("p95", "430");
+
+    person.does("all(document, '[role=application]')[0].focus()");
+    person.presses(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT);
+
+    person.waits("all(document, '.values').length >= 3");
+    assertThat(person.text()).containsPattern("\\d:\\d\\d median \\S+ ms p95 \\S+ ms");
   }
 
   @Test

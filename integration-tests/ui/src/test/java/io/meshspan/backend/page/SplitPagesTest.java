@@ -130,8 +130,8 @@ class SplitPagesTest {
     person.seesMark("cache 5", "follows cache 4, 2 members");
     person.seesMark("cache 3", "follows cache 1, 3 members");
     person.seesMark("cache 2", "not reporting");
-    assertThat(colorsOf("cache 1")).isEqualTo("family-runtime");
-    assertThat(colorsOf("cache 5")).isEqualTo("family-runtime family-spiffe family-runtime");
+    assertThat(colorsOf("cache 1")).isEqualTo("series-1");
+    assertThat(colorsOf("cache 5")).isEqualTo("series-1 series-4 series-1");
     assertThat(colorsOf("cache 4")).isEqualTo(colorsOf("cache 5"));
     assertThat(person.text()).contains("coordinator cache 4").doesNotContain("10.0.0.");
     assertThat(Accessibility.violations(person, chromium)).isEmpty();

@@ -141,8 +141,14 @@ export const within = (route, parameters, scope, signal) => ask(`/api/meshspan/$
 /** @param {string} first @param {string} second trace IDs @param {AbortSignal} [signal] */
 export const compare = (first, second, signal) => sourceOf(first, second)(`/api/meshspan/compare?${new URLSearchParams({first, second})}`, signal);
 
-/** The findings of incidents that overlap an interval. @param {Scope} scope @param {AbortSignal} [signal] */
-export const findings = (scope, signal) => within('findings', {}, scope, signal);
+/** The findings of incidents that overlap an interval, each with its incident's severity. @param {Scope} scope @param {AbortSignal} [signal] */
+export async function findings(scope, signal) {
+  const answer = await within('findings', {}, scope, signal);
+  const severities = new Map();
+  for (const {incident, severity} of answer.findings) if (severity) severities.set(incident, severity);
+  for (const each of answer.findings) each.severity = severities.get(each.incident);
+  return answer;
+}
 
 /** @param {AbortSignal} [signal] */
 export const services = signal => ask('/api/meshspan/services', signal);

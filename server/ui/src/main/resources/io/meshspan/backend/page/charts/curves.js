@@ -3,7 +3,8 @@
 import {html} from 'lit';
 import {shortened} from '../model/meshes.js';
 import {isHint} from '../model/incidents.js';
-import {byName, counted, figure, groups} from '../model/sums.js';
+import {MOST_SERIES, stylesOf} from '../model/series-colors.js';
+import {byName, counted, figure, groups, last} from '../model/sums.js';
 import {ticks} from '../model/time.js';
 import {band, framed, timeOfDay} from './frame.js';
 import {legend, lineSymbol} from './legend.js';
@@ -27,10 +28,8 @@ const TICK_DISTANCE = 32;
 /** More dots would fill the gaps of a dashed curve. */
 const MOST_DOTS = 40;
 
-/** Color is for state, so curves differ in shade and dashes. The two lengths are coprime, so no pair repeats. */
-const SHADES = ['series', 'shade-0', 'shade-2'];
-const DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3]];
-const MOST_SERIES = SHADES.length * DASHES.length;
+/** The crosshair takes a value that is up to this many pixels beyond the end of its curve. */
+const REACH = 8;
 
 /** @param {string} label @param {Point[]} all @param {import('./frame.js').Frame} frame @param {Options} [options] */
 export function curves(label, all, frame, options = {}) {
@@ -47,14 +46,15 @@ export function curves(label, all, frame, options = {}) {
     .sort(([a, ofA], [b, ofB]) => isHighlighted(b) - isHighlighted(a) || highest(ofB) - highest(ofA))
     .slice(0, MOST_SERIES)
     .sort(([a], [b]) => byName(a, b));
-  const red = series.filter(([name]) => isHighlighted(name)).slice(0, DASHES.length);
-  const others = series.filter(each => !red.includes(each));
-  const styles = series.map(each => {
-    if (red.includes(each)) return {colour: 'error', dash: DASHES[red.indexOf(each)], width: 2.5};
-    const index = others.indexOf(each);
-    const colour = series.length === 1 ? frame.colour : SHADES[index % SHADES.length];
-    return {colour, dash: DASHES[index % DASHES.length], width: 1.5};
-  });
+  const named = stylesOf(series.map(([name]) => name));
+  const styles = series.map(([name]) => ({
+    colour: isHighlighted(name) ? 'error' : frame.colour,
+    dash: [],
+    ...(series.length > 1 && named.get(name)),
+    width: isHighlighted(name) ? 2.5 : 1.5,
+  }));
+  // Among several, a faulty series keeps its color, and its name turns red.
+  const entry = (/** @type {string} */ name) => (isHighlighted(name) ? html`<b class="error">${name}</b>` : name);
   return html`<mark-chart
       .label=${label}
       .layout=${(/** @type {number} */ width) => layout(series, frame, width, options, styles)}
@@ -62,7 +62,7 @@ export function curves(label, all, frame, options = {}) {
     ${series.length === 1
       ? ''
       : legend(
-          series.map(([name], row) => [lineSymbol(styles[row]), name]),
+          series.map(([name], row) => [lineSymbol(styles[row]), entry(name)]),
           found.length > series.length ? `${counted(found.length - series.length, 'lower curve')} not shown` : '',
         )}`;
 }
@@ -139,6 +139,16 @@ function layout(
       })),
     );
   });
+  const reach = (REACH * (frame.to - frame.from)) / (right - left);
+  const parts = series.map(([, some]) => (asColumns ? some.map(point => [point]) : unbroken(some)));
+  scene.valuesAt = time =>
+    series.flatMap(([name], row) => {
+      const near = parts[row].filter(run => run[0].at - reach <= time && time <= last(run).at + reach).flat();
+      if (near.length === 0) return [];
+      const held = asSteps ? near.findLast(point => point.at <= time) : undefined;
+      const {value} = held ?? near.reduce((a, b) => (Math.abs(b.at - time) < Math.abs(a.at - time) ? b : a));
+      return {name: series.length > 1 ? shortened(name, 24) : '', colour: styles[row].colour, text: format(value)};
+    });
   if (series.length > 1 && !fitsRange && peak.value > 0 && (frame.highlighted?.includes(peak.series) ?? true)) {
     scene.texts.push({
       x: x(peak.at),

@@ -14,6 +14,7 @@ import {clockTicks, shortTime} from '../model/time.js';
 
 const AXIS = 20;
 const NARROW = 560;
+const BANDS = Object.freeze({critical: 'error', warning: 'notice-line', info: 'muted'});
 
 /** With the date, unless it is today. @param {number} time */
 export const timeOfDay = time => shortTime(epochNanos(time));
@@ -41,6 +42,7 @@ export function framed({from, to, readFrom}, width, height) {
     marks: [],
     texts: [],
     timeAt: at => from + Math.min(1, Math.max(0, (at - left) / (right - left))) * (to - from),
+    xAt: time => (time >= from && time <= to ? x(time) : undefined),
   };
   for (const {time, label} of clockTicks({start: epochNanos(from), end: epochNanos(to)}, (right - left) / 90)) {
     const at = Math.round(x(Number(time) / 1e6)) + 0.5;
@@ -73,7 +75,14 @@ export function framed({from, to, readFrom}, width, height) {
  * @param {number} y
  * @param {number} height
  */
-export function band({since, until}, x, y, height) {
+export function band({since, until, severity = 'critical'}, x, y, height) {
   const [from, to] = [x(Date.parse(since)), x(until === null ? Infinity : Date.parse(until))];
-  return {x: from, y, width: Math.max(2, to - from), height, colour: 'error', alpha: 0.12};
+  return {
+    x: from,
+    y,
+    width: Math.max(2, to - from),
+    height,
+    colour: BANDS[severity],
+    alpha: severity === 'warning' ? 0.16 : 0.1,
+  };
 }

@@ -90,7 +90,12 @@ function layout(all, frame, width, symbolOf) {
       const area = band(finding, x, top, LANE);
       scene.areas.push(area);
       if (row === 0 || names(finding, name))
-        captions.push({x: area.x + 2, text: finding.title ?? finding.kind, colour: 'error', isBold: true});
+        captions.push({
+          x: area.x + 2,
+          text: finding.title ?? finding.kind,
+          colour: area.colour === 'error' ? 'error' : 'ink',
+          isBold: true,
+        });
     }
     // Of several states in one step, the worst counts.
     const drawn = [...groups(items, item => (item.to === undefined ? item : item.from)).values()].map(same =>

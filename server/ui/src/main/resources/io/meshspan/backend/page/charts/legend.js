@@ -10,7 +10,7 @@ import {html, svg} from 'lit';
 
 const SIZE = 14;
 
-/** @param {Array<[symbol: unknown, name: string]>} entries @param {string} [note] */
+/** @param {Array<[symbol: unknown, name: unknown]>} entries @param {string} [note] */
 export const legend = (entries, note) =>
   html`<ul class="legend">
     ${entries.map(([symbol, name]) => html`<li>${symbol}${name}</li>`)} ${note ? html`<li>${note}</li>` : ''}

@@ -3,6 +3,7 @@ import {LitElement, html, css} from 'lit';
 import {base, go} from '../parts/base.js';
 import {Drawing} from '../parts/drawing.js';
 import {fit} from '../draw/palette.js';
+import {pointAt} from './crosshair.js';
 import {drawScene} from './scene.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -78,6 +79,11 @@ class MarkChart extends LitElement {
     this.chosen = Math.min(this.chosen, this.scene.marks.length - 1);
   }
 
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    pointAt();
+  }
+
   updated() {
     const canvas = /** @type {HTMLCanvasElement} */ (this.renderRoot.querySelector('canvas'));
     drawScene(
@@ -93,8 +99,9 @@ class MarkChart extends LitElement {
     this.dispatchEvent(new CustomEvent(name, {detail, bubbles: true, composed: true}));
   }
 
-  /** @param {number} index of a mark, or -1 */
-  choose(index) {
+  /** @param {number} index of a mark, or -1 @param {number} [x] of the crosshair */
+  choose(index, x) {
+    if (this.scene.xAt) pointAt(x === undefined ? x : this.scene.timeAt?.(x));
     if (index < 0 !== this.chosen < 0) this.tell('hold-chart', index >= 0);
     this.chosen = index;
   }
@@ -122,7 +129,7 @@ class MarkChart extends LitElement {
     } else if (this.drag && this.scene.timeAt) {
       this.drag = {...this.drag, to: x};
     }
-    this.choose(this.markAt(x, event.clientY - top));
+    this.choose(this.markAt(x, event.clientY - top), x);
   }
 
   release() {
@@ -162,7 +169,7 @@ class MarkChart extends LitElement {
       current && step
         ? inRow[inRow.indexOf(current) + step]
         : inRow.sort((a, b) => Math.abs(a.x - (current?.x ?? 0)) - Math.abs(b.x - (current?.x ?? 0)))[0];
-    if (next) this.choose(marks.indexOf(next));
+    if (next) this.choose(marks.indexOf(next), next.x + next.width / 2);
   }
 
   render() {
@@ -187,6 +194,7 @@ class MarkChart extends LitElement {
       >
         <canvas aria-hidden="true"></canvas>
       </div>
+      <chart-crosshair aria-hidden="true" .scene=${this.scene} .width=${this.width}></chart-crosshair>
       ${drag
         ? html`<div
             class="selection"

@@ -16,6 +16,8 @@ import {cut, font} from '../draw/palette.js';
  * @property {Mark[]} marks
  * @property {Text[]} texts
  * @property {(x: number) => number} [timeAt] epoch milliseconds
+ * @property {(time: number) => number | undefined} [xAt] for the crosshair; undefined outside of the chart
+ * @property {(time: number) => Array<{name: string, colour: string, text: string}>} [valuesAt]
  */
 
 /**

@@ -62,7 +62,7 @@ export function panels({clusters: [cluster]}, selection) {
   ];
 }
 
-/** The shades of many groups' findings would hide the curves, so those curves are red instead. @param {Frame} frame */
+/** The shades of many groups' findings would hide the curves, so those curves stand out instead. @param {Frame} frame */
 function withoutShades(frame) {
   const names = frame.findings.filter(finding => isOpenAt(finding, frame.to)).flatMap(groupsOf);
   return {...frame, findings: [], highlighted: names.length > 0 ? names : undefined};

@@ -8,13 +8,14 @@ import {font} from './palette.js';
  * @typedef {import('./waterfall.js').Scene} Scene
  */
 
-/** Sets the style and returns the text. @param {CanvasRenderingContext2D} context @param {number} row @param {Scene} scene */
-function prepare(context, row, {trace, colours}) {
+/** Sets the style and returns the text. @param {CanvasRenderingContext2D} context @param {Box} box @param {Scene} scene */
+function prepare(context, {row, repeat}, {trace, colours}) {
   const {links = [], linkedFrom = []} = trace.spans[row];
   const count = links.length + linkedFrom.length;
   context.font = font(11.5);
   context.fillStyle = trace.failed[row] ? colours.error : colours.muted;
   context.textBaseline = 'middle';
+  if (repeat) return `${duration(repeat.nanos)} total`;
   const bound = trace.unfinished.includes(row) ? '>\u202f' : '';
   return bound + duration(trace.to[row] - trace.from[row]) + (count > 0 ? `  ↗\u202f${count}` : '');
 }
@@ -25,7 +26,7 @@ function prepare(context, row, {trace, colours}) {
  * @returns {number} its width
  */
 export function drawBesideName(context, box, scene, y) {
-  const text = prepare(context, box.row, scene);
+  const text = prepare(context, box, scene);
   const {width} = context.measureText(text);
   context.fillText(text, box.labelX + box.labelWidth - width, y);
   return width + 8;
@@ -36,7 +37,7 @@ export function drawBesideName(context, box, scene, y) {
  * @param {CanvasRenderingContext2D} context @param {Box} box @param {Scene} scene @param {import('../model/waterfall.js').Shape} shape
  */
 export function drawBesideBar(context, box, scene, shape) {
-  const text = prepare(context, box.row, scene);
+  const text = prepare(context, box, scene);
   const {width} = context.measureText(text);
   const y = box.barY + box.barHeight / 2 + 0.5;
   const [before, after] = [box.barX - width - 7, box.barX + box.barWidth + 7];

@@ -1,7 +1,8 @@
 // @ts-check
 // Draws the waterfall that model/waterfall.js laid out.
 import {isActivity} from '../model/activities.js';
-import {whoOf} from '../model/trace.js';
+import {count} from '../model/time.js';
+import {titleOf, whoOf} from '../model/trace.js';
 import {shapeFor} from '../model/waterfall.js';
 import {drawActivities} from './activities.js';
 import {cut, font} from './palette.js';
@@ -67,36 +68,53 @@ function drawHop(context, {row, fromX, fromY, toX, toY}, {colours, selected, hov
 /** @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */
 function drawRow(context, box, scene, shape) {
   const {trace, colours, matches} = scene;
-  context.fillStyle = colours[`shade-${(trace.shadeOf.get(trace.place[box.row]) ?? 0) % 6}`];
+  context.fillStyle = colours[trace.nodeColor.get(trace.place[box.row]) ?? 'series'];
   context.fillRect(0, box.y + 1, 4, box.height - 2);
   context.globalAlpha = matches && !matches.has(box.row) ? 0.4 : 1;
   drawLabel(context, box, scene, shape);
   if (box.inZoom) {
-    drawBar(context, box, scene);
-    if (scene.showsPath) drawCriticalPath(context, box, scene, shape);
-    drawActivities(context, box, scene, shape);
-    drawEvents(context, box, scene, shape);
+    for (const bar of barsOf(box, scene, shape)) {
+      drawBar(context, bar, scene);
+      if (scene.showsPath) drawCriticalPath(context, bar, scene, shape);
+      if (!box.repeat) drawActivities(context, box, scene, shape);
+      drawEvents(context, bar, scene, shape);
+    }
     if (!shape.narrow) drawBesideBar(context, box, scene, shape);
   }
   context.globalAlpha = 1;
+}
+
+/** The bars of a row. Of repeated spans, it skips those that earlier ones cover. @param {Box} box @param {Scene} scene @param {Shape} shape */
+function barsOf(box, {trace, view}, shape) {
+  if (!box.repeat) return [box];
+  let right = -Infinity;
+  return box.repeat.rows.flatMap(row => {
+    const [from, to] = [Math.max(trace.from[row], view.from), Math.min(trace.to[row], view.to)];
+    const [barX, end] = [xOf(from, view, shape), xOf(to, view, shape)];
+    if (from > to || end < right + 1) return [];
+    right = end;
+    return {...box, row, barX, barWidth: Math.max(1.5, end - barX - 1)};
+  });
 }
 
 /** @param {Context} context @param {Box} box @param {Scene} scene @param {Shape} shape */
 function drawLabel(context, box, scene, shape) {
   const {trace, colours, closed} = scene;
   const middle = shape.narrow ? box.y + 15 : box.y + box.height / 2;
-  const isClosed = closed.has(box.row);
+  const isClosed = Boolean(box.repeat) || closed.has(box.row);
   let x = box.labelX;
   context.textBaseline = 'middle';
   context.textAlign = 'left';
   if (box.hasChildren) drawToggle(context, x + 4, middle, isClosed, colours.muted);
   x += 14;
-  const hidden = isClosed ? trace.failedBelow[box.row] : 0;
+  const hidden = box.repeat?.errors ?? (isClosed ? trace.failedBelow[box.row] : 0);
   if (trace.failed[box.row] || hidden) x += drawErrorBadge(context, x, middle, hidden, colours);
   const right = box.labelX + box.labelWidth - (shape.narrow ? drawBesideName(context, box, scene, middle) : 0);
-  context.font = font(13, trace.depth[box.row] === 0 ? 600 : 400);
+  context.font = font(13, trace.depth[box.row] === 0 || box.repeat ? 600 : 400);
   context.fillStyle = colours.ink;
-  const name = cut(context, trace.spans[box.row].name, right - x);
+  const times = box.repeat ? ` × ${count(box.repeat.rows.length)}` : '';
+  const title = box.repeat ? trace.spans[box.row].name : titleOf(trace, box.row);
+  const name = cut(context, title, right - x - context.measureText(times).width) + times;
   context.fillText(name, x, middle);
   x += context.measureText(name).width + 8;
   context.font = font(11.5);

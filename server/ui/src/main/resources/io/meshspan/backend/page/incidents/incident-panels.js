@@ -9,11 +9,16 @@ import {affectedNodes, servicesOf} from '../model/service-findings.js';
 import '../parts/copy-button.js';
 import {sentence} from '../parts/sentence.js';
 import './evidence-span.js';
+import './evidence-stack.js';
+import {traceLinks} from './trace-links.js';
 
 /** @typedef {import('../model/incidents.js').Finding} Finding */
 
 const MOST_LINKS = 8;
 const MOST_FLAME_GRAPHS = 3;
+
+/** Stack capture is rate-limited, so the first span of the evidence may have none. */
+const MOST_TRIED = 3;
 
 /** Titles by type. The incident's fields show the notes of type cause, impact, evidence and check. */
 const NOTES = Object.freeze({member: 'Members', common: 'In common', versions: 'Versions', ending: 'Ending'});
@@ -40,11 +45,28 @@ const unbroken = command => command.split(/( +)/).map(part => (part.trim() ? htm
  * @param {import('../model/incidents.js').Incident} incident
  * @param {unknown} producerImpact @param {string} fullView the path of the view that shows it
  */
-export function answerPanel({cause, consequences}, producerImpact, fullView) {
+export function answerPanel(incident, producerImpact, fullView) {
+  const {cause, consequences} = incident;
   const {rootCause, impact, nextStep, command, runbook, incidentEvidence, suggestion} = cause;
+  const stalls = consequences
+    .flatMap(each => each.evidence)
+    .filter(({span, node}) => span === 'runtime.thread_stall' && node === cause.evidence[0]?.node);
+  const withStacks = [...cause.evidence.slice(0, MOST_TRIED), ...stalls.slice(0, 1)].filter(each => each.spanId);
   return html`<section class="panel answer" aria-label="Summary">
     <dl class="fields">
-      ${row('Root cause', [sentence(rootCause)], 'cause')}
+      ${row(
+        'Root cause',
+        [
+          html`<p>
+              ${sentence(
+                rootCause,
+                cause.about.flatMap(({type, names}) => (type === 'mesh' ? [] : names)),
+              )}
+            </p>
+            <evidence-stack .evidence=${withStacks}></evidence-stack>`,
+        ],
+        'cause',
+      )}
       ${row('Suggestion', [
         suggestion &&
           html`<details class="suggestion">
@@ -65,6 +87,7 @@ export function answerPanel({cause, consequences}, producerImpact, fullView) {
         'Evidence',
         incidentEvidence.map(note => sentence(note.sentence)),
       )}
+      ${row('Traces', traceLinks(incident), 'links')}
       ${row(
         'Go to',
         [
@@ -73,7 +96,6 @@ export function answerPanel({cause, consequences}, producerImpact, fullView) {
           FAMILY_PAGES.test(fullView.slice(pathTo('').length))
             ? html`<a class="full" href=${fullView}>All charts</a>`
             : '',
-          html`<a href=${pathTo('/traces', {...rangeAround(cause, 60_000), sort: 'duration'})}>Slowest traces</a>`,
         ],
         'links',
       )}

@@ -19,7 +19,7 @@ const AFTER_MILLIS = 90_000;
 
 /** The events of an incident on all of its nodes, oldest first. */
 class IncidentTimeline extends LitElement {
-  static properties = {findings: {}};
+  static properties = {findings: {}, summary: {}};
   static styles = [
     base,
     css`
@@ -47,6 +47,12 @@ class IncidentTimeline extends LitElement {
         flex: none;
         max-width: 30%;
       }
+      .repeated {
+        color: var(--muted);
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+      }
       p a {
         text-decoration: underline;
       }
@@ -57,6 +63,8 @@ class IncidentTimeline extends LitElement {
     super();
     /** The cause first. @type {Finding[]} */
     this.findings = [];
+    /** The sentences of the summary. An event that repeats one gets a single line. @type {string[]} */
+    this.summary = [];
     /** @type {Loader<{entries: Entry[], omitted: number, markdown: string}>} */
     this.timeline = new Loader(
       this,
@@ -92,9 +100,10 @@ class IncidentTimeline extends LitElement {
     const time = timeOf(at, Date.now());
     const rest = text.startsWith(`${nodes[0]} `) ? text.slice(nodes[0].length) : text;
     const links = nodes.map(name => html`<a href=${nodePageOf(name, this.findings[0], mesh)}><bdi>${name}</bdi></a> `);
+    const isRepeated = this.summary.some(each => each.includes(text));
     return html`<li class=${type}>
       <time class="muted" datetime=${at}>${trace ? html`<a href=${tracePath(trace)}>${time}</a>` : time}</time>
-      <p>
+      <p class=${isRepeated && type !== 'began' ? 'repeated' : ''} title=${isRepeated ? text : ''}>
         ${links}
         ${type === 'began' ? html`<strong>${title}</strong>` : sentence(type === 'ended' ? `${title}: ${text}` : rest)}
       </p>

@@ -182,7 +182,11 @@ class IncidentView extends LitElement {
         </div>
         <div>
           ${this.chartPanels()}
-          <incident-timeline class="panel" .findings=${findings}></incident-timeline>
+          <incident-timeline
+            class="panel"
+            .findings=${findings}
+            .summary=${[incident.cause.rootCause, ...incident.cause.incidentEvidence.map(note => note.sentence)]}
+          ></incident-timeline>
           ${others.length > 0
             ? html`<h2>Also at that time</h2>
                 ${incidentRows(others)}`

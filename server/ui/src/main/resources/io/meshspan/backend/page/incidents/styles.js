@@ -61,10 +61,13 @@ export const incidentStyles = css`
   }
   .cause {
     font-size: 16px;
-    font-weight: 600;
   }
   .cause code {
     font-size: 14px;
+    font-weight: 700;
+  }
+  evidence-stack {
+    margin-top: var(--s1);
   }
   .command span {
     display: inline-block;

@@ -35,8 +35,18 @@ export function completed(typed, option) {
   return `${before.includes('{') ? '' : '{ '}${before}${option}${context?.name ? ' ' : ' = '}`;
 }
 
+/** A trace ID, or the W3C header that has one and the ID of a span. */
+const TRACE_ID =
+  /^(?:(?:traceparent["']?\s*[:=]\s*["']?)?[\da-f]{2}-([\da-f]{32})-([\da-f]{16})-[\da-f]{2}["']?|[\da-f]{16,32})$/i;
+
 /** @param {string} text */
-export const isTraceId = text => /^[\da-f]{16,32}$/i.test(text);
+export const isTraceId = text => TRACE_ID.test(text);
+
+/** @param {string} text */
+function pathOfTrace(text) {
+  const [, id = text, span = ''] = TRACE_ID.exec(text) ?? [];
+  return tracePath(id, {span: span.toLowerCase()});
+}
 
 /**
  * Where a line leads: a trace ID to its trace, all else to a search.
@@ -45,7 +55,7 @@ export const isTraceId = text => /^[\da-f]{16,32}$/i.test(text);
  */
 export const pathOfQuery = (text, {range, from, to, live, mesh = '', by = '', file = '', sort = ''}) =>
   isTraceId(text)
-    ? tracePath(text)
+    ? pathOfTrace(text)
     : pathTo('/traces', {q: text, range, from, to, live, mesh, by, file, sort}, {sort: 'newest'});
 
 /** @param {Record<string, string>} filters of the search form, all valid */

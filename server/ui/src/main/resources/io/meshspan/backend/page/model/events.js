@@ -6,6 +6,10 @@ import {duration} from './time.js';
 const PEER = /\.(peer|next_hop)\.id$/;
 const OUTCOME = /\.(state|reason|outcome|change)$/;
 
+/** What a report says comes before its counts, and what identifies the report is of no use to a reader. */
+const TEXT = /\.(text|message)$|^exception\.type$|^code\.function\.name$/;
+const BOOKKEEPING = /^runtime\.(uptime|launch\.id|process\.kind|message\.(id|series\..*))$|stacktrace$/;
+
 /** About two lines. The span's own page has the rest. */
 const MOST_FACTS = 5;
 const MOST_ITEMS = 3;
@@ -32,7 +36,9 @@ export function eventOf({name, startUnixNano, status, attributes}, registry) {
   const all = attributes.filter((/** @type {any} */ {key}) => key !== 'mesh.node.id');
   const peer = all.find(({key}) => PEER.test(key));
   const outcomes = all.filter(({key}) => OUTCOME.test(key) && registry.attributes.get(key)?.members);
-  const rest = all.filter(each => each !== peer && !outcomes.includes(each));
+  const rest = all
+    .filter(each => each !== peer && !outcomes.includes(each) && !BOOKKEEPING.test(each.key))
+    .sort((a, b) => Number(TEXT.test(b.key)) - Number(TEXT.test(a.key)));
   return {
     at: BigInt(startUnixNano),
     title: !isTyped ? name : name.includes('_', name.indexOf('.')) ? words(name) : name.replace(/[._]/g, ' '),
@@ -42,6 +48,6 @@ export function eventOf({name, startUnixNano, status, attributes}, registry) {
       const {unit, brief = ''} = registry.attributes.get(each.key) ?? {};
       return {label: isTyped ? words(each.key) : each.key, text: textOf(each, unit), brief};
     }),
-    hasMore: rest.length > MOST_FACTS,
+    hasMore: rest.length > MOST_FACTS || all.some(({key}) => BOOKKEEPING.test(key)),
   };
 }

@@ -32,7 +32,7 @@ export const colourOf = (family, service) =>
   !KNOWN.has(family) ? `service-${Math.max(0, service) % SERVICE_COLOURS}` : `family-${family}`;
 
 /**
- * Numbers names in alphabetical order, for their colour or shade.
+ * Numbers names in alphabetical order, for their colour.
  * @param {Iterable<string>} services @returns {Map<string, number>}
  */
 export const placesOf = services => new Map([...new Set(services)].sort().map((name, index) => [name, index]));

@@ -18,6 +18,7 @@ import {pathTo} from './route.js';
  * @property {string | null} until
  * @property {string} [noDataSince] since when its source has sent nothing
  * @property {string} confidence
+ * @property {'critical' | 'warning' | 'info'} [severity] of its incident
  * @property {string} sentence
  * @property {Note[]} [notes]
  * @property {string[]} traces

@@ -1,15 +1,13 @@
 // @ts-check
 // Whom each node of a group takes for its leader over time, from raft.status or mesh.view.
-import {byName, groups, last} from './sums.js';
+import {stylesOf} from './series-colors.js';
+import {groups, last} from './sums.js';
 
 /**
  * @typedef {import('./sums.js').Cell} Cell
  * @typedef {Cell & {leader: string, leads: boolean, colour: string}} Report leader: a node's name if its ID is known; ''
  *   for none
  */
-
-/** Six of the families' colors: far apart for color-blind readers too, and neither red nor amber. */
-const COLOURS = ['runtime', 'mesh', 'fl', 'spiffe', 'consumer_group', 'messaging'].map(family => `family-${family}`);
 
 /** Longer than exporters wait with a batch. */
 export const SILENCE_MILLIS = 10_000;
@@ -28,26 +26,11 @@ export function reportsOf(cells) {
     const leads = by['raft.role'] ? by['raft.role'] === 'leader' : id === ownId(cell);
     return {...cell, leads, leader: leads ? node : (names.get(id) ?? id)};
   });
-  const colours = coloursOf(named);
-  return named.map(report => ({...report, colour: colours.get(report.leader) ?? ''}));
-}
-
-/**
- * A leader's color follows from its place among the nodes, so it stays when the time range moves. Leaders share one
- * only if there are more leaders than colors.
- * @param {Array<{node: string, leader: string}>} reports
- */
-function coloursOf(reports) {
-  const leaders = new Set(reports.map(report => report.leader).filter(Boolean));
-  const all = [...new Set([...leaders, ...reports.map(report => report.node)])].sort(byName);
-  /** @type {Map<string, string>} */
-  const colours = new Map();
-  for (const leader of leaders) {
-    const choices = COLOURS.map((_, index) => COLOURS[(all.indexOf(leader) + index) % COLOURS.length]);
-    const taken = [...colours.values()].slice(1 - COLOURS.length);
-    colours.set(leader, choices.find(colour => !taken.includes(colour)) ?? choices[0]);
-  }
-  return colours;
+  const styles = stylesOf(
+    named.flatMap(report => report.leader || []),
+    false,
+  );
+  return named.map(report => ({...report, colour: styles.get(report.leader)?.colour ?? ''}));
 }
 
 /**

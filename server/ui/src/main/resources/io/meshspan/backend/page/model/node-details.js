@@ -139,3 +139,16 @@ export const chartedTrends = trends =>
   trends
     .filter(({role, unusual, series}) => unusual || (role === 'backlog' && series.some(point => point.value > 0)))
     .sort((a, b) => Number(b.unusual) - Number(a.unusual));
+
+/**
+ * The relative rise of the peak since a time over the peak before it, from 0 to 1.
+ * @param {Point[]} series @param {string} since @param {number} small a rise to less than this counts for less
+ */
+export function riseOf(series, since, small) {
+  const [before, after] = [false, true].map(isAfter =>
+    Math.max(
+      ...series.filter(point => millis(point.atUnixNano) >= Date.parse(since) === isAfter).map(point => point.value),
+    ),
+  );
+  return after > before && before >= 0 ? (after - before) / Math.max(after, small) : 0;
+}

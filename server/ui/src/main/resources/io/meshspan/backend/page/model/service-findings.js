@@ -91,7 +91,10 @@ export function joined(findings) {
   for (const each of findings.toSorted((a, b) => Date.parse(a.since) - Date.parse(b.since))) {
     const last = periods.at(-1);
     if (!last || Date.parse(each.since) > endOf(last)) periods.push({...each});
-    else if (endOf(each) > endOf(last)) last.until = each.until;
+    else {
+      if (endOf(each) > endOf(last)) last.until = each.until;
+      if (each.severity === 'critical' || last.severity === 'info') last.severity = each.severity;
+    }
   }
   return periods;
 }

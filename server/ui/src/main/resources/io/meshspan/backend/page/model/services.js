@@ -16,7 +16,7 @@ import {duration} from './time.js';
  * @property {string} [slowTrace]
  * @property {string} [failedTrace]
  * @typedef {'service' | 'database' | 'queue' | 'server' | 'node'} Type
- * @typedef {Figures & {name: string, mesh?: string, type: Type, isEntry?: boolean, replicas?: number}} Node
+ * @typedef {Figures & {name: string, mesh?: string, type: Type, isEntry?: boolean, replicas?: number, trend?: Record<string, number[]>}} Node
  * @typedef {import('./meshes.js').Located} Located
  * @typedef {Figures & import('./layers.js').Edge} Call
  * @typedef {{nodes: Node[], edges: Call[]}} Graph
@@ -111,11 +111,11 @@ export function focused(graph, text) {
  * @param {(name: string) => number} priorityOf
  * @returns {Graph}
  */
-export function drawable(graph, priorityOf) {
+export function drawable(graph, priorityOf, mostNodes = MOST_NODES) {
   const {nodes, edges} = among(
     graph.nodes
       .toSorted((a, b) => priorityOf(b.name) - priorityOf(a.name) || b.count - a.count || byName(a.name, b.name))
-      .slice(0, MOST_NODES),
+      .slice(0, mostNodes),
     graph.edges,
   );
   edges.sort((a, b) => Number(isFailing(b)) - Number(isFailing(a)) || b.count - a.count);

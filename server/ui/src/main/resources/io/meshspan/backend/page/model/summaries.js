@@ -14,6 +14,7 @@ import {meshesOf, namingAmong} from './meshes.js';
  * @property {string} by the value of the attribute that the search groups by; '' for none
  * @property {string} outcome of the root span, or ''
  * @property {Match | null} match the slowest span that the heatmap counts; null in the newest of all spans
+ * @property {string} opensAt the ID of a matching span; '' if the span that names the trace matches
  * @property {bigint} start of the match, else of the trace; epoch nanoseconds
  * @property {number} duration of the match, else of the trace; nanoseconds
  * @property {number} traceDuration
@@ -41,6 +42,7 @@ export function summaries(answer) {
     by: trace.by ?? '',
     outcome: trace.rootOutcome ?? '',
     match: trace.match ?? null,
+    opensAt: trace.matchedSpanId ?? (trace.match?.first === false ? trace.match.spanId : ''),
     start: BigInt((trace.match ?? trace).startUnixNano),
     duration: Number((trace.match ?? trace).durationNano),
     traceDuration: Number(trace.durationNano),

@@ -4,6 +4,8 @@ import {valueText} from './attributes.js';
 import {calleeOf} from './callee.js';
 import {colourOf, placesOf} from './families.js';
 import {NO_REGISTRY, memberTitle} from './registry.js';
+import {stylesOf} from './series-colors.js';
+import {labelsOf} from './span-label.js';
 import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
 
 /**
@@ -21,10 +23,11 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
  * @property {Uint8Array} failed 1 where the span has an error
  * @property {Int32Array} failedBelow errors among the descendants
  * @property {string[]} colour by its name in tokens.css
+ * @property {string[]} label the value of its key attribute, or ''
  * @property {string[]} place the process that a span ran in
  * @property {string[]} part what the process did in it: sends, receives, calls, serves, waits for a follower, or ''
  * @property {string[]} callee what a span called, where that sent no spans; else ''
- * @property {Map<string, number>} shadeOf the shade of each process
+ * @property {Map<string, string>} nodeColor of each process, in the order of their names
  * @property {Map<string, number>} rowOf span id to row
  * @property {Array<{parentId: string, rows: number[]}>} waiting rows whose parent has not been received
  * @property {number[]} errors rows with an error, ascending
@@ -69,7 +72,8 @@ export function readTrace(answer, registry = NO_REGISTRY) {
     length: to.reduce((most, at) => Math.max(most, at), 0),
     subtreeEnd: subtreeEnds(depth),
     failedBelow: sumBelow(failed, parent),
-    shadeOf: placesOf(place),
+    label: labelsOf(spans, registry),
+    nodeColor: new Map([...stylesOf(place, false)].map(([name, {colour}]) => [name, colour])),
     errors: [...failed.keys()].filter(row => failed[row]),
     resources: answer.resources,
     critical: sections(answer.criticalPath ?? [], rowOf, from),
@@ -95,22 +99,6 @@ function sections(path, rowOf, from) {
   return byRow;
 }
 
-/**
- * The operations on the critical path with their time on it, longest first. `row` is the one of their spans with the most.
- * @param {Trace} trace
- */
-export function criticalOperations({critical, spans, place, callee}) {
-  const rows = [...critical].map(([row, some]) => ({row, nanos: some.reduce((sum, [start, end]) => sum + end - start, 0)}));
-  /** @type {Map<string, {row: number, nanos: number, repeats: number}>} */
-  const operations = new Map();
-  for (const {row, nanos} of rows.sort((a, b) => b.nanos - a.nanos)) {
-    const key = JSON.stringify([spans[row].name, spans[row].kind, spans[row].follower, place[row], callee[row]]);
-    const known = operations.get(key) ?? {row, nanos: 0, repeats: 0};
-    operations.set(key, {row: known.row, nanos: known.nanos + nanos, repeats: known.repeats + 1});
-  }
-  return [...operations.values()].sort((a, b) => b.nanos - a.nanos);
-}
-
 /** What a node does in a span. @type {Readonly<Record<string, string>>} */
 const PARTS = Object.freeze({PRODUCER: 'sends', CONSUMER: 'receives', CLIENT: 'calls', SERVER: 'serves'});
 
@@ -130,6 +118,12 @@ const ANSWERS = new Set(['SERVER', 'CONSUMER']);
 
 /** @param {any} span */
 export const isError = span => span.status?.code === 'ERROR';
+
+/** @param {string} level of a log, or the name of an event */
+export const isSevere = level => /^(error|fatal|severe|exception)/i.test(level);
+
+/** Its name and key attribute: "contract.call vote(uint256)". @param {Trace} trace @param {number} row */
+export const titleOf = ({spans, label}, row) => (label[row] ? `${spans[row].name} ${label[row]}` : spans[row].name);
 
 /** The process of a span and what it did: "node-2 receives", "shop → PostgreSQL orders". @param {Trace} trace @param {number} row */
 export const whoOf = ({place, part, callee}, row) =>

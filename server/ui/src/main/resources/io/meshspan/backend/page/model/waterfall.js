@@ -5,6 +5,10 @@ import {crosses} from './trace.js';
 
 const INDENT = 12;
 
+/** In a deep trace, the levels move closer together, so that the rest of the column is left to the names. */
+const MAX_INDENT_SHARE = 0.3;
+const MIN_INDENT = 5;
+
 /**
  * @typedef {object} View what is in view
  * @property {number} from nanoseconds from the start of the trace
@@ -14,19 +18,43 @@ const INDENT = 12;
  * @property {number} height
  */
 
+/** @param {number[]} rows @param {Int32Array} parent */
+export function withAncestors(rows, parent) {
+  const all = new Set(rows);
+  for (const row of all) if (parent[row] >= 0) all.add(parent[row]);
+  return all;
+}
+
 /**
- * The rows that are shown when some are collapsed.
- * @param {import('./trace.js').Trace} trace @param {Set<number>} closed the collapsed rows
- * @returns {Int32Array}
+ * @typedef {object} Outline the rows after collapsing and filtering
+ * @property {Int32Array} visible the rows that are shown
+ * @property {Map<number, import('./operations.js').Repeat>} repeats by the row that stands for them
+ * @property {number} shallowest @property {number} deepest of their depths
  */
-export function visibleRows(trace, closed) {
-  const shown = new Int32Array(trace.spans.length);
-  let count = 0;
-  for (let row = 0; row < trace.spans.length;) {
-    shown[count++] = row;
-    row = closed.has(row) ? trace.subtreeEnd[row] : row + 1;
+
+/**
+ * @param {import('./trace.js').Trace} trace
+ * @param {object} choices
+ * @param {Set<number>} choices.closed the collapsed rows
+ * @param {number} [choices.root] the only span to show with its descendants
+ * @param {number[]} [choices.only] the only spans to show with their ancestors
+ * @param {(row: number) => import('./operations.js').Repeat | undefined} choices.foldOf
+ * @returns {Outline}
+ */
+export function outlineOf({parent, depth, subtreeEnd}, {closed, root, only, foldOf}) {
+  const kept = withAncestors(only ?? [], parent);
+  const shown = [];
+  const repeats = new Map();
+  const [first, end] = root === undefined ? [0, depth.length] : [root, subtreeEnd[root]];
+  for (let row = first; row < end;) {
+    const repeat = only || row === root ? undefined : foldOf(row);
+    const isShown = repeat ? repeat.rows[0] === row : !only || kept.has(row);
+    if (isShown) shown.push(row);
+    if (isShown && repeat) repeats.set(row, repeat);
+    row = !isShown || repeat || closed.has(row) ? subtreeEnd[row] : row + 1;
   }
-  return shown.subarray(0, count);
+  const deepest = shown.reduce((most, row) => Math.max(most, depth[row]), 0);
+  return {visible: Int32Array.from(shown), repeats, shallowest: depth[first], deepest};
 }
 
 /**
@@ -54,37 +82,42 @@ export function flipped(some, others) {
  * @property {number} barX @property {number} barWidth at least 2 @property {number} barY @property {number} barHeight
  * @property {boolean} inZoom whether part of the span is in view
  * @property {boolean} hasChildren
+ * @property {import('./operations.js').Repeat} [repeat] the spans that it stands for; its bar reaches over all
  */
 
-/** @param {import('./trace.js').Trace} trace @param {Int32Array} visible @param {View} view @returns {Box[]} */
-export function boxes(trace, visible, view) {
+/** @param {import('./trace.js').Trace} trace @param {Outline} outline @param {View} view @returns {Box[]} */
+export function boxes(trace, outline, view) {
   const shape = shapeFor(view.width);
   const first = Math.max(0, Math.floor(view.top / shape.row));
-  const last = Math.min(visible.length, Math.ceil((view.top + view.height) / shape.row));
+  const last = Math.min(outline.visible.length, Math.ceil((view.top + view.height) / shape.row));
   const result = [];
   for (let line = first; line < last; line++) {
-    result.push(box(trace, visible[line], line, view, shape));
+    result.push(box(trace, outline, line, view, shape));
   }
   return result;
 }
 
-/** @param {import('./trace.js').Trace} trace @param {number} row @param {number} line @param {View} view @param {Shape} shape @returns {Box} */
-function box(trace, row, line, view, shape) {
+/** @param {import('./trace.js').Trace} trace @param {Outline} outline @param {number} line @param {View} view @param {Shape} shape @returns {Box} */
+function box(trace, {visible, repeats, shallowest, deepest}, line, view, shape) {
+  const row = visible[line];
+  const repeat = repeats.get(row);
+  const to = repeat?.to ?? trace.to[row];
   const perNano = shape.lane.width / Math.max(1, view.to - view.from);
   const left = clamp((trace.from[row] - view.from) * perNano, shape.lane.width);
-  const right = clamp((trace.to[row] - view.from) * perNano, shape.lane.width);
+  const right = clamp((to - view.from) * perNano, shape.lane.width);
   const y = line * shape.row - view.top;
-  const indent = Math.min(trace.depth[row] * INDENT, shape.label.width * 0.45);
+  const most = shape.label.width * MAX_INDENT_SHARE;
+  const indent = Math.min(most, (trace.depth[row] - shallowest) * Math.min(INDENT, Math.max(MIN_INDENT, most / (deepest - shallowest))));
   return {
-    row, line, y, height: shape.row,
+    row, line, y, repeat, height: shape.row,
     labelX: shape.label.x + indent,
     labelWidth: shape.label.width - indent,
     barX: Math.min(shape.lane.x + left, shape.lane.x + shape.lane.width - 2),
     barWidth: Math.max(2, right - left),
     barY: y + shape.bar.y,
     barHeight: shape.bar.height,
-    inZoom: trace.to[row] >= view.from && trace.from[row] <= view.to,
-    hasChildren: trace.subtreeEnd[row] > row + 1,
+    inZoom: to >= view.from && trace.from[row] <= view.to,
+    hasChildren: Boolean(repeat) || trace.subtreeEnd[row] > row + 1,
   };
 }
 
@@ -105,7 +138,7 @@ export function hops(trace, visible, boxes, view) {
   const perNano = shape.lane.width / Math.max(1, view.to - view.from);
   /** @param {number} time */
   const x = time => shape.lane.x + clamp((time - view.from) * perNano, shape.lane.width);
-  return boxes.filter(box => box.inZoom && crosses(trace, box.row)).map(({row, barY}) => {
+  return boxes.filter(box => box.inZoom && box.line > 0 && crosses(trace, box.row)).map(({row, barY}) => {
     const parent = trace.parent[row];
     const left = Math.min(trace.to[parent], Math.max(trace.from[parent], trace.from[row]));
     const parentY = lineOf(visible, parent) * shape.row - view.top + shape.bar.y;
@@ -150,7 +183,7 @@ export function shapeFor(width) {
       bar: {y: 27, height: 9},
     };
   }
-  const label = Math.round(Math.min(430, Math.max(230, width * 0.42)));
+  const label = Math.round(Math.min(540, Math.max(230, width * 0.42)));
   return {
     row: 26, narrow: false,
     label: {x: 10, width: label - 18}, lane: {x: label, width: width - label - 100},
@@ -162,7 +195,7 @@ export function shapeFor(width) {
 export function hit(boxes, x, y) {
   const box = boxes.find(b => y >= b.y && y < b.y + b.height);
   if (!box) return null;
-  const onToggle = box.hasChildren && x >= box.labelX - 6 && x < box.labelX + 14;
+  const onToggle = box.repeat || (box.hasChildren && x >= box.labelX - 6 && x < box.labelX + 14);
   return {box, part: onToggle ? 'toggle' : 'row'};
 }
 

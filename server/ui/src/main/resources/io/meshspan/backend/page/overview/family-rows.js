@@ -5,6 +5,7 @@ import {protocols} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {figure, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {trend} from './trend.js';
 
 /** @type {Record<string, {title: string, path: string}>} */
 const WITHOUT_VIEW = {
@@ -70,19 +71,4 @@ export function familyRows(rates, time, registry) {
       </tbody>
     </table>
   </div>`;
-}
-
-/** @param {number[]} values @param {string} text @param {boolean} [isBad] */
-function trend(values, text, isBad) {
-  const most = Math.max(Number.MIN_VALUE, ...values);
-  const path = values
-    .map((value, index) => `${index > 0 ? 'L' : 'M'}${index} ${(1 - value / most).toFixed(2)}`)
-    .join('');
-  return html`<td class="number">
-    <div class="trend ${isBad ? 'error' : ''}">
-      <svg viewBox="0 0 ${Math.max(1, values.length - 1)} 1" preserveAspectRatio="none" aria-hidden="true">
-        <path d=${path}></path></svg
-      ><span>${text}</span>
-    </div>
-  </td>`;
 }

@@ -17,7 +17,10 @@ import {incidentPanel} from './incident-panel.js';
 import {overviewStyles} from './styles.js';
 import {requestTable} from './tables.js';
 import {loadTopology, nodePanel} from './topology.js';
-import {verdictPanel} from './verdict-panel.js';
+import {pastPanel, verdictPanel} from './verdict-panel.js';
+
+/** The service map reads every span of the range, so it is refreshed less often than the rest. */
+const MAP_MILLIS = 15_000;
 
 /** @param {URL} url */
 export const view = url => html`<overview-view .state=${readState(url, {})}></overview-view>`;
@@ -53,6 +56,18 @@ class OverviewView extends LitElement {
       }),
       traces: part((time, signal) => api.search({grouped: 'true', limit: '20'}, time, signal)),
     };
+    /** The service map is expensive, so it is loaded only once the nodes show that there are services. */
+    this.hasServices = false;
+    let loadedAt = 0;
+    this.services = new Loader(
+      this,
+      async signal => {
+        loadedAt = Date.now();
+        const {loadServices} = await import('./services.js');
+        return loadServices(this.state, this.parts.topology.value?.members ?? [], signal);
+      },
+      () => this.hasServices && isLive(this.state) && Date.now() - loadedAt > MAP_MILLIS,
+    );
   }
 
   get isValid() {
@@ -61,9 +76,18 @@ class OverviewView extends LitElement {
 
   /** @param {Map<string, any>} changed */
   willUpdate(changed) {
-    if (!changed.has('state')) return;
+    if (changed.has('state')) this.load(changed.get('state'));
+    const topology = this.parts.topology.value;
+    const hasServices = topology !== undefined && topology.members.length < topology.nodes.length;
+    if (!hasServices) this.services.clear();
+    else if (!this.hasServices) this.services.run();
+    this.hasServices = hasServices;
+  }
+
+  /** @param {Record<string, string>} [before] the state */
+  load(before) {
     // Parts arrive one by one, and must not be of different times.
-    const isOtherScope = ['range', 'from', 'to', 'mesh'].some(key => changed.get('state')?.[key] !== this.state[key]);
+    const isOtherScope = ['range', 'from', 'to', 'mesh'].some(key => before?.[key] !== this.state[key]);
     for (const part of Object.values(this.parts)) {
       if (isOtherScope) part.clear();
       if (this.isValid) part.run();
@@ -103,7 +127,7 @@ class OverviewView extends LitElement {
 
   /** Once, since all parts fail together while the backend is away. */
   failure() {
-    const failed = Object.values(this.parts).filter(part => part.error);
+    const failed = [...Object.values(this.parts), this.services].filter(part => part.error);
     if (failed.length === 0) return '';
     return html`<p class="notice failure" role="alert">
       <strong>${failed[0].error?.title}.</strong> ${failed[0].error?.message} The data below may be out of date.
@@ -116,7 +140,8 @@ class OverviewView extends LitElement {
     const hasIncidents = diagnosis.value?.findings.length > 0;
     if (status.value?.spansHeld === 0 && !hasIncidents)
       return html`<first-span .port=${status.value.ports.otlpHttp}></first-span>`;
-    const now = this.verdict ? verdictPanel(this.verdict) : '';
+    const map = this.services.value;
+    const now = this.verdict ? verdictPanel(this.verdict, map) : map && isFixed(this.state) ? pastPanel(map) : '';
     if (topology.value?.nodes.length === 0 && !hasIncidents) {
       return html`${now}<page-state
           heading="No spans in this time range"
@@ -129,9 +154,14 @@ class OverviewView extends LitElement {
       html`<h2>${name}</h2>
         <p class="muted" role="status">${part.error ? 'Not loaded' : 'Loading'}</p>`;
     const requests = traces.value?.traces.filter((/** @type {any} */ trace) => trace.group === 'request');
-    return html`${now}${diagnosis.value ? incidentPanel(diagnosis.value) : ''}${topology.value?.clusters.panels}
+    const clusters = topology.value?.clusters.panels ?? [];
+    // A cluster's map already shows who produces and consumes.
+    const showsMap = map && map.services.length > 0 && (map.hasCalls || clusters.length === 0);
+    return html`${now}${diagnosis.value ? incidentPanel(diagnosis.value) : ''}${clusters}${showsMap ? map.panel : ''}
       <div class="halves">
-        <section class="panel">${topology.value ? nodePanel(topology.value) : pending(topology, 'Nodes')}</section>
+        <section class="panel">
+          ${topology.value ? nodePanel(topology.value, Boolean(showsMap)) : pending(topology, 'Nodes')}
+        </section>
         <section class="panel">
           ${this.families() ?? pending(this.parts.rates, 'Protocols')}${requests ? requestTable(requests) : ''}
         </section>
@@ -142,6 +172,12 @@ class OverviewView extends LitElement {
     const [rates, status] = [this.parts.rates.value, this.parts.status.value];
     if (!rates || !status) return null;
     const {answer, time, registry} = rates;
+    // The table of services already covers these spans.
+    const hasProtocols = answer.groups.some(
+      (/** @type {{name: string}} */ {name}) => !['other', 'runtime', 'mesh'].includes(name),
+    );
+    if (!hasProtocols && this.parts.topology.value?.members.length === 0 && this.services.value?.services.length)
+      return '';
     const start = BigInt(answer.readFromUnixNano ?? time.start);
     return html`<h2>
         Protocols ${answer.readFromUnixNano ? html`<span class="muted small">since ${clock(start)}</span>` : ''}

@@ -68,6 +68,14 @@ export const overviewStyles = css`
     height: 16px;
     overflow: visible;
   }
+  .card .trend svg {
+    width: min(10vw, 150px);
+    height: 20px;
+    margin-left: var(--s4);
+  }
+  .trend svg:has([d='']) {
+    display: none;
+  }
   .trend path {
     fill: none;
     stroke: var(--series);
@@ -81,6 +89,7 @@ export const overviewStyles = css`
   .trend span {
     min-width: 3em;
   }
+  .card .trend span,
   td:last-child .trend span {
     min-width: 4.2em;
   }

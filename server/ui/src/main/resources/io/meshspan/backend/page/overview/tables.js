@@ -27,8 +27,8 @@ export function nodeTable(nodes) {
                 <td class="small">
                   ${node.fault
                     ? html`<strong class="error">${node.fault}</strong> `
-                    : node.stopped
-                      ? html`<strong>stopped</strong> `
+                    : node.stopped || node.isSilent
+                      ? html`<strong>${node.stopped ? 'stopped' : 'silent'}</strong> `
                       : ''}
                   <span class="muted">${rolesOf(node)}</span>
                 </td>
@@ -43,9 +43,9 @@ export function nodeTable(nodes) {
       : ''}`;
 }
 
-/** A node that is gone leads nothing, whatever it reported last. @param {{roles: string[], isGone: boolean, stopped: boolean}} node */
-const rolesOf = ({roles, isGone, stopped}) =>
-  roles.length > 0 && (isGone || stopped)
+/** A node that is gone leads nothing, whatever it reported last. @param {{roles: string[], isGone: boolean, stopped: boolean, isSilent: boolean}} node */
+const rolesOf = ({roles, isGone, stopped, isSilent}) =>
+  roles.length > 0 && (isGone || stopped || isSilent)
     ? `last role: ${roles.map(role => role.replace(/, leads .*/, '')).join(' · ')}`
     : roles.join(' · ');
 

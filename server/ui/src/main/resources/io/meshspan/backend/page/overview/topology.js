@@ -7,7 +7,7 @@ import {isHint} from '../model/incidents.js';
 import {findingsAmong, meshesOf, namingAmong} from '../model/meshes.js';
 import {isOpenAt} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
-import {counted, millis} from '../model/sums.js';
+import {counted, groups, millis} from '../model/sums.js';
 import {shortTime} from '../model/time.js';
 import {clustersOf} from './clusters.js';
 import {historiesOf, leaderLinks} from './leader-links.js';
@@ -18,6 +18,14 @@ const NODES_NANOS = 3_600_000_000_000n;
 
 /** Enough for every busy link to carry a call. */
 const CALLS_NANOS = 20_000_000_000n;
+
+const FAMILIES_WITH_HEARTBEATS = ['raft', 'replication'];
+
+/** Services also send mesh's and runtime's spans, and those of libraries such as a ledger's client. */
+const FAMILIES_OF_MEMBERS = [...FAMILIES_WITH_HEARTBEATS, 'consumer_group', 'crdt', 'fl'];
+
+/** Such a member sends a span every few seconds, and exporters add a similar delay. */
+const SILENT_MILLIS = 30_000;
 
 /** @param {Record<string, string>} range for links to other views @param {api.Scope} time @param {AbortSignal} signal */
 export async function loadTopology(range, time, signal) {
@@ -35,8 +43,22 @@ export async function loadTopology(range, time, signal) {
   const open = findingsAmong(findings, meshesOf(nodes)).filter(
     finding => isOpenAt(finding, millis(time.end)) && !isHint(finding),
   );
+  const peers = new Set([...messages.series.map((/** @type {any} */ each) => each.node), ...toLeaders.flat()]);
+  const members = nodes.filter(
+    ({name, roles, families}) =>
+      roles.length > 0 || peers.has(name) || FAMILIES_OF_MEMBERS.some(each => families.includes(each)),
+  );
+  const talkers = nodes.filter(
+    ({name, families}) => peers.has(name) || FAMILIES_WITH_HEARTBEATS.some(each => families.includes(each)),
+  );
+  for (const cluster of groups(talkers, node => node.mesh).values()) {
+    const newest = Math.max(...cluster.map(node => millis(node.lastHeardUnixNano)));
+    for (const node of cluster)
+      node.isSilent = !node.stopped && newest - millis(node.lastHeardUnixNano) > SILENT_MILLIS;
+  }
   return {
     nodes: withState(nodes, open),
+    members: members.map(node => node.name),
     readFrom,
     open,
     links: [...links, ...toLeaders],
@@ -83,11 +105,13 @@ async function linksOf(nodes, messages, time, signal) {
   );
 }
 
-/** @param {Awaited<ReturnType<typeof loadTopology>>} topology */
-export function nodePanel({nodes, readFrom, open, links, clusters, range}) {
+/** @param {Awaited<ReturnType<typeof loadTopology>>} topology @param {boolean} hasServiceMap */
+export function nodePanel({nodes, members, readFrom, open, links, clusters, range}, hasServiceMap) {
   // Beside a cluster's picture, its brokers and clients would look like nodes that have lost their links.
   const linked = new Set([...links.flat(), ...clusters.undrawn]);
-  const onRing = clusters.panels.length > 0 ? nodes.filter(node => linked.has(node.name)) : nodes;
+  const onRing = nodes.filter(
+    ({name}) => (clusters.panels.length === 0 || linked.has(name)) && (!hasServiceMap || members.includes(name)),
+  );
   return html`<h2>
       ${counted(nodes.length, 'node')}
       ${readFrom === null ? '' : html`<span class="muted small">seen since ${shortTime(readFrom)}</span>`}

@@ -61,11 +61,10 @@ export const base = css`
     .incident-rows li a { flex-wrap: wrap; padding-inline: var(--s3); } .incident-rows .what { order: 1; flex-basis: 100%; } }
 `;
 
-/** Classes that set --mark to the colour of a family or service, or to the shade of a node. */
+/** Classes that set --mark to the colour of a family or service. */
 export const marks = unsafeCSS([
   ...[...FAMILIES, 'other'].map(name => `.family-${name} { --mark: var(--family-${name}); }`),
   ...Array.from({length: SERVICE_COLOURS}, (_, number) => `.service-${number} { --mark: var(--service-${number}); }`),
-  ...[0, 1, 2, 3, 4, 5].map(number => `.shade-${number} { --mark: var(--shade-${number}); }`),
 ].join('\n'));
 
 /** Tells the parent of an element what the reader did. @param {EventTarget} from @param {string} name @param {unknown} [detail] */

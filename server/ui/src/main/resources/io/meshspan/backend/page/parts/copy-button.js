@@ -1,16 +1,34 @@
 // @ts-check
-import {LitElement, html} from 'lit';
+import {LitElement, html, css} from 'lit';
 import {base} from './base.js';
 
 /** Copies its `text` to the clipboard. */
 class CopyButton extends LitElement {
-  static properties = {text: {}, label: {}, result: {state: true}};
-  static styles = base;
+  static properties = {text: {}, label: {}, isIcon: {}, result: {state: true}};
+  static styles = [
+    base,
+    css`
+      .icon {
+        min-height: 24px;
+        padding: 0 5px;
+        color: var(--muted);
+        font-size: var(--small);
+      }
+      svg {
+        display: block;
+        width: 14px;
+        fill: none;
+        stroke: currentColor;
+        stroke-width: 1.4;
+      }
+    `,
+  ];
 
   constructor() {
     super();
     this.text = '';
     this.label = 'Copy';
+    this.isIcon = false;
     this.result = '';
   }
 
@@ -29,7 +47,12 @@ class CopyButton extends LitElement {
   }
 
   render() {
-    return html`<button @click=${this.copy} aria-live="polite">${this.result || this.label}</button>`;
+    const icon = html`<svg viewBox="0 0 14 14" role="img" aria-label=${this.label}>
+      <path d="M4.5 4.5h8v8h-8zM9.5 2.5v-1h-8v8h1"></path>
+    </svg>`;
+    return html`<button class=${this.isIcon ? 'icon plain' : ''} @click=${this.copy} aria-live="polite">
+      ${this.result || (this.isIcon ? icon : this.label)}
+    </button>`;
   }
 }
 customElements.define('copy-button', CopyButton);

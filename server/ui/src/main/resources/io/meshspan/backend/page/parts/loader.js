@@ -8,7 +8,7 @@ const RETRY_MILLIS = 3000;
 /** A live view rests three times as long as it loaded, so that an open tab does not keep the backend busy. */
 const MAX_REST_MILLIS = 12_000;
 
-/** For a module that a click needs: an upgraded backend no longer has this page's version. @param {unknown} error */
+/** For a module that a click needs: an upgraded backend no longer has this page's version. @param {unknown} error @returns {Promise<never>} */
 export async function reloadPage(error) {
   await status();
   location.reload();

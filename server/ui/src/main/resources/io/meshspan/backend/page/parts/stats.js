@@ -32,7 +32,10 @@ const VERDICTS = Object.freeze({
   degraded: ['Degraded', 'warn'],
   down: ['Down', 'bad'],
   'no data': ['No data', 'none'],
+  cause: ['Cause', 'bad'],
+  affected: ['Affected', 'warn'],
+  silenced: ['Silenced', 'none'],
 });
 
-/** @param {string} state as /api/meshspan/verdict has it */
+/** @param {string} state as /api/meshspan/verdict has it, or a role in an incident */
 export const verdictBadge = state => badge(...(VERDICTS[state] ?? [state, 'none']));

@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import * as api from '../api.js';
 import {curves} from '../charts/curves.js';
-import {concerns, protocols, viewTitle} from '../model/protocols.js';
+import {concerns, familyOf, protocols, viewTitle} from '../model/protocols.js';
 import {lastSegment, pathTo, readState} from '../model/route.js';
 import {counted, epochNanos, millis} from '../model/sums.js';
 import {detail} from '../parts/base.js';
@@ -75,7 +75,12 @@ function pageOf(family) {
       },
     ],
     filter: isRing ? undefined : filterField,
-    concerns: (finding, _, {registry}) => concerns(finding, family, registry),
+    // A crash or a partition concerns a family only in a cluster that has its spans in the range.
+    concerns: (finding, items, {registry}) =>
+      concerns(finding, family, registry) &&
+      (Object.values(items).some(some => some.length > 0) ||
+        finding.kind === 'no-data' ||
+        familyOf(finding, registry) === family),
     forwardsTo: data => module.forwardsTo?.(data),
     styles: () => module?.styles,
     empty({data: {rates}, selection: {filter, registry, pathWith}}) {

@@ -8,19 +8,18 @@ import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
-import {concernedInCluster, withClusters} from '../model/cluster-services.js';
-import {incidents, isHint} from '../model/incidents.js';
+import {incidents} from '../model/incidents.js';
 import {nodePath} from '../model/meshes.js';
-import {isOpenAt} from '../model/protocols.js';
 import {pathTo, readState, servicePath} from '../model/route.js';
-import {concerned, marksOf, strengthOf} from '../model/service-findings.js';
-import {TYPES, drawable, focused, graphOfNodes, scopeOf} from '../model/services.js';
-import {byName, figure, millis} from '../model/sums.js';
+import {strengthOf} from '../model/service-findings.js';
+import {TYPES, drawable, focused, scopeOf} from '../model/services.js';
+import {byName, figure} from '../model/sums.js';
 import {isFixed, scope, timeProblems} from '../model/time-range.js';
 import {mapFigures} from './key-figures.js';
 import {nodeTable, serviceTables} from './map-tables.js';
+import {loadMarkedMap} from './marked-map.js';
 import {icon, incomplete, partFailure} from './parts.js';
-import {clustersWithin, newestRange, processesFor, storedScope, verdictsFor} from './requests.js';
+import {newestRange, storedScope, verdictsFor} from './requests.js';
 import './service-map.js';
 import {icons, serviceStyles} from './styles.js';
 
@@ -84,35 +83,10 @@ class ServicesView extends LitElement {
 
   /** @param {AbortSignal} signal */
   async load(signal) {
-    const {showsNodes} = this;
     const within = await storedScope(this.state, signal);
-    const [answer, diagnosis, clusters, registry] = await Promise.all([
-      api.within(showsNodes ? 'calls' : 'service-map', {}, within, signal),
-      api.findings(within, signal),
-      showsNodes ? [] : clustersWithin(within, signal),
-      api.registry(),
-    ]);
-    /** @type {import('../model/services.js').Graph} */
-    const graph = showsNodes ? graphOfNodes(answer) : withClusters(answer, clusters);
-    /** @type {import('../model/incidents.js').Finding[]} */
-    const findings = diagnosis.findings;
-    const open = findings.filter(each => !isHint(each) && (each.until === null || isOpenAt(each, millis(within.end))));
-    const names = graph.nodes.map(node => node.name).sort(byName);
-    const processes = await processesFor(open, within, signal);
-    const inCluster = (/** @type {typeof open[0]} */ finding) =>
-      concernedInCluster(finding, graph.nodes, clusters, registry);
-    const marks = marksOf(
-      open.map(finding => ({...finding, until: null})),
-      finding => [...concerned(finding, graph.nodes, processes), ...inCluster(finding).subjects],
-      finding => inCluster(finding).affected,
-    );
-    return {
-      answer,
-      graph,
-      names,
-      marks,
-      newest: names.length === 0 ? await newestRange(within.mesh, signal) : null,
-    };
+    const map = await loadMarkedMap(within, signal, {isPast: isFixed(this.state), showsNodes: this.showsNodes});
+    const names = map.graph.nodes.map(node => node.name).sort(byName);
+    return {...map, names, newest: names.length === 0 ? await newestRange(within.mesh, signal) : null};
   }
 
   /** @param {Record<string, string>} change */

@@ -1,7 +1,6 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
 import {panels} from '../charts/styles.js';
-import {unitOf} from '../model/heatmap.js';
 import {filteringBy, keyOf} from '../model/search.js';
 import {count} from '../model/time.js';
 import {base, send} from '../parts/base.js';
@@ -121,9 +120,8 @@ class AreaDifferences extends LitElement {
   }
 
   /** @param {Side} side */
-  size({spanCount, comparedSpans}) {
-    const all = `${count(spanCount)} ${unitOf(spanCount, this.answer.spans === 'requests')}`;
-    return comparedSpans < spanCount ? `a sample of ${count(comparedSpans)} of ${all}` : all;
+  size({spanCount, comparedSpans, comparedTraces}) {
+    return `${comparedSpans < spanCount ? 'a sample of ' : ''}${count(comparedTraces)} trace${comparedTraces === 1 ? '' : 's'}`;
   }
 
   whyNone() {

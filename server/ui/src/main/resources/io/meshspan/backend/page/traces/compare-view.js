@@ -9,7 +9,7 @@ import {pathTo, readState, tracePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
 import {clock, duration} from '../model/time.js';
 
-const DEFAULTS = Object.freeze({first: '', second: ''});
+const DEFAULTS = Object.freeze({first: '', second: '', before: ''});
 const AROUND = 600_000_000_000n;
 const MOST_OFFERS = 13;
 
@@ -69,10 +69,16 @@ class CompareView extends LitElement {
     const comparison = await api.compare(first, second || first, signal);
     if (second) return {comparison};
     const {name, service, traceId, startUnixNano} = comparison.first;
+    // An incident's link gives its beginning: the traces before it were healthy.
+    const before = /^\d{1,19}$/.test(this.state.before) ? BigInt(this.state.before) : null;
     const start = BigInt(startUnixNano);
     const search = async (/** @type {object} */ filters) => {
-      const scope = {start: start - AROUND, end: start + AROUND};
-      const {traces} = await api.search({operation: name, service, ...filters}, scope, signal);
+      const scope = before ? {start: before - AROUND, end: before} : {start: start - AROUND, end: start + AROUND};
+      const {traces} = await api.search(
+        {operation: name, service, ...filters},
+        {...scope, mesh: this.state.mesh},
+        signal,
+      );
       return /** @type {any[]} */ (traces).filter(trace => trace.traceId !== traceId);
     };
     const [newest, succeeded] = await Promise.all([
@@ -83,13 +89,14 @@ class CompareView extends LitElement {
       .filter(trace => !trace.errorCount && trace.firstName === name && trace.firstService === service)
       .sort((a, b) => a.durationNano - b.durationNano);
     const typical = healthy[(healthy.length - 1) >> 1];
+    if (before && typical) go(this, pathTo('/compare', {first: typical.traceId, second: traceId}), 'replace');
     const others = newest.filter(trace => trace.traceId !== typical?.traceId);
     return {comparison, others: typical ? [{...typical, among: healthy.length}, ...others] : others};
   }
 
   /** @param {Record<string, string>} change */
   pathWith(change) {
-    return pathTo('/compare', {...this.state, ...change}, DEFAULTS);
+    return pathTo('/compare', {...this.state, before: '', ...change}, DEFAULTS);
   }
 
   render() {
@@ -126,7 +133,10 @@ class CompareView extends LitElement {
     return html`<section class="panel">
       <h2>Compare ${first.name} (${duration(Number(first.durationNano))}, ${counted(first.spanCount, 'span')}) with</h2>
       ${others.length === 0
-        ? html`<p class="muted">No other trace has this operation within ten minutes. Enter a trace ID.</p>`
+        ? html`<p class="muted">
+            No other trace has this operation
+            ${this.state.before ? 'in the ten minutes before the incident' : 'within ten minutes'}. Enter a trace ID.
+          </p>`
         : html`<ul>
             ${others.map(
               trace =>

@@ -53,13 +53,14 @@ export const stripStyles = css`
   }
 `;
 
-/** The most severe and longest incidents have a lane each, and the others share one. @param {Incident[]} all @param {import('../api.js').Interval} axis */
+/** Open incidents, and then the most severe and longest ones, have a lane each, and the others share one. @param {Incident[]} all @param {import('../api.js').Interval} axis */
 export function incidentStrip(all, axis) {
   if (all.length === 0) return '';
   const severity = (/** @type {Bar} */ bar) => SEVERITIES.indexOf(bar.incident.cause.severity);
+  const isUrgent = (/** @type {Bar} */ {incident}) => incident.isOpen && incident.cause.severity !== 'info';
   const bars = all
     .map(incident => barOf(incident, axis))
-    .sort((a, b) => severity(a) - severity(b) || b.width - a.width);
+    .sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)) || severity(a) - severity(b) || b.width - a.width);
   const own = bars.splice(0, bars.length > MOST_LANES + 1 ? MOST_LANES : bars.length).sort((a, b) => a.left - b.left);
   return html`<ul class="strip" aria-label="Incidents">
     ${own.map(bar => {

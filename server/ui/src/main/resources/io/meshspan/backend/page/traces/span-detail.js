@@ -1,6 +1,6 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
-import {isInFile} from '../api.js';
+import {isInFile, original} from '../api.js';
 import {base, marks, send} from '../parts/base.js';
 import {traceLogsLink} from '../parts/logs-link.js';
 import '../parts/copy-button.js';
@@ -9,9 +9,10 @@ import {entriesOf, isNested, textOf, valueText} from '../model/attributes.js';
 import {familyOfAttribute, inOrder} from '../model/families.js';
 import {nodePath} from '../model/meshes.js';
 import {NO_REGISTRY, describe, memberBrief, unitText} from '../model/registry.js';
-import {tracePath} from '../model/route.js';
+import {pathTo, tracePath} from '../model/route.js';
+import {formatTags} from '../model/tags.js';
 import {absolute, duration, offset} from '../model/time.js';
-import {crosses, isError} from '../model/trace.js';
+import {crosses, isError, isSevere} from '../model/trace.js';
 import {selfTime, selfTimeStyles, stackTrace} from './self-time.js';
 
 /** @typedef {{key: string, type?: string, value?: unknown}} Attribute */
@@ -20,22 +21,25 @@ import {selfTime, selfTimeStyles, stackTrace} from './self-time.js';
 /** @param {any} event */
 const titleOf = event => event.name || textOf(event, 'message') || 'Unnamed event';
 
-/** A key and its value; the entries of a nested value are indented below it. @param {Attribute} attribute @param {string} [unit] @returns {unknown} */
-function pair(attribute, unit = '') {
+/** A key and its value; the entries of a nested value are indented below it. @param {Attribute} attribute @param {string} [unit] @param {unknown} [tools] @returns {unknown} */
+function pair(attribute, unit = '', tools = '') {
   const key = html`<span class="key">${attribute.key}</span>`;
-  if (isNested(attribute)) return html`${key}<div class="nested">${entriesOf(attribute).map(entry => pair(entry))}</div>`;
+  if (isNested(attribute)) return html`${tools}${key}<div class="nested">${entriesOf(attribute).map(entry => pair(entry))}</div>`;
   const text = valueText(attribute);
-  return html`<div class="pair">${key}${text
+  return html`${tools}<div class="pair">${key}${text
     ? html`<span class="value">${text}${unit ? html`<span class="unit">${unit}</span>` : ''}</span>`
     : html`<em class="muted">${attribute.type === 'empty' ? 'no value' : 'empty'}</em>`}</div>`;
 }
+
+/** A search for a value covers this much time before and after the trace. */
+const SEARCHED = 900_000_000_000n;
 
 const LOG_KEYS = ['log.severity', 'log.message', 'exception.type', 'exception.message', 'exception.stacktrace'];
 
 /** @param {{name: string, attributes: Attribute[]}} event */
 const isLog = ({name, attributes}) => ['log', 'exception'].includes(name) && attributes.some(({key}) => LOG_KEYS.includes(key));
 
-/** A span with its attributes, events and links, as the registry describes them. Sends `close`. */
+/** A span with its attributes, events and links, as the registry describes them. Sends `close` and `make-root`. */
 class SpanDetail extends LitElement {
   static properties = {trace: {}, row: {}, registry: {}, isAlone: {}};
   static styles = [base, marks, selfTimeStyles, css`
@@ -48,6 +52,10 @@ class SpanDetail extends LitElement {
     .facts dt { color: var(--muted); }
     .attribute { padding: 5px 0; } .attribute + .attribute { border-top: 1px solid var(--line); }
     .pair { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--s3); } .pair .key { min-width: min(50%, 280px); }
+    .use { float: right; display: flex; margin-top: -2px; opacity: 0; } .attribute:hover > .use, .use:focus-within { opacity: 1; }
+    @media (hover: none) { .use { opacity: 1; } }
+    .use a { padding: 5px; line-height: 0; color: var(--muted); } .use svg { width: 14px; fill: none; stroke: currentColor; stroke-width: 1.4; }
+    copy-button ~ details { margin-top: var(--s3); }
     .key { font: 12.5px/1.5 var(--mono); } .value { font-weight: 550; white-space: pre-wrap; }
     .nested { margin: 2px 0; padding-left: var(--s2); border-left: 2px solid var(--line); }
     .value .unit { color: var(--muted); font-weight: 400; margin-left: 4px; }
@@ -57,7 +65,6 @@ class SpanDetail extends LitElement {
     .link { display: grid; }
     pre { max-height: 320px; overflow: auto; font: 11.5px/1.5 var(--mono); background: var(--raised); padding: var(--s2); border-radius: 6px; margin: var(--s2) 0 0; white-space: pre-wrap; }
     .stack { white-space: pre; tab-size: 2; margin: 0; max-height: 200px; } .message { white-space: pre-wrap; } li summary { line-height: 24px; }
-    copy-button ~ details { margin-top: var(--s3); }
     summary { cursor: pointer; color: var(--muted); font-size: var(--small); }
   `];
 
@@ -78,6 +85,7 @@ class SpanDetail extends LitElement {
     const brief = registry.spans.get(span.name)?.brief;
     return html`<aside aria-label="Span">
       <section><div class="top"><h2 class=${trace.colour[row]}><span class="mark"></span><span>${span.name}</span></h2>
+        <button class="root" ?hidden=${trace.parent[row] < 0 || trace.subtreeEnd[row] === row + 1} title="Show only this span and its descendants (r)" @click=${() => send(this, 'make-root')}>Make root</button>
         <button class="plain" ?hidden=${this.isAlone} aria-label="Close" title="Close (Esc)" @click=${() => send(this, 'close')}>✕</button></div>
         ${brief ? html`<p class="brief">${brief}</p>` : ''}${this.facts()}</section>
       ${isError(span) ? html`<section class="notice failure"><h3 class="error">Error</h3>
@@ -112,16 +120,25 @@ class SpanDetail extends LitElement {
       <h3><span class="mark"></span>${family === 'other' ? 'Other attributes' : family}</h3>${list.map(attribute => this.attribute(attribute))}</section>`);
   }
 
-  /** @param {Attribute} attribute @param {string} [spanName] */
-  attribute(attribute, spanName = this.span.name) {
+  /** @param {Attribute} attribute @param {string} [spanName] @param {boolean} [isSearchable] */
+  attribute(attribute, spanName = this.span.name, isSearchable = true) {
     const {key, value} = attribute;
     const known = describe(this.registry, key, spanName);
     const meaning = memberBrief(known, value);
     const brief = `${known?.brief ?? ''}${meaning ? ` ${value}: ${meaning}` : ''}`;
     return html`<div class="attribute">
-      ${pair(attribute, unitText(known?.unit))}
+      ${pair(attribute, unitText(known?.unit), this.tools(attribute, isSearchable))}
       ${brief ? html`<p class="brief" title=${brief}>${brief}</p>` : ''}
       ${known?.replacedBy ? html`<p class="brief">Renamed to <span class="mono">${known.replacedBy}</span>.</p>` : ''}</div>`;
+  }
+
+  /** Copies a value, or finds the traces that have it too. @param {Attribute} attribute @param {boolean} isSearchable */
+  tools(attribute, isSearchable) {
+    const [{key, type}, text, {id, start}] = [attribute, valueText(attribute), this.trace];
+    const search = pathTo('/traces', {tags: formatTags({[key]: text}), from: `${start - SEARCHED}`, to: `${start + SEARCHED}`});
+    return text && html`<span class="use"><copy-button .isIcon=${true} label="Copy ${key}" .text=${original(text)}></copy-button>
+      <a href=${search} ?hidden=${!isSearchable || ['map', 'array', 'bytes'].includes(type ?? '') || isInFile(id)} title="Find traces with this value" aria-label="Find traces with this value: ${key}">
+        <svg viewBox="0 0 14 14"><circle cx="6" cy="6" r="4.5"></circle><path d="m9.5 9.5 4 4"></path></svg></a></span>`;
   }
 
   /** @param {string} title @param {(event: any) => boolean} isListed */
@@ -143,7 +160,7 @@ class SpanDetail extends LitElement {
     const [severity, message, type, reason, stack] = LOG_KEYS.map(key => textOf(event, key));
     const others = event.attributes.filter(({key}) => !LOG_KEYS.includes(key));
     const title = severity || (message ? 'Log' : 'Exception');
-    return html`<li><strong class=${/^(error|fatal|severe|exception)/i.test(title) ? 'error' : ''}>${title}</strong> ${time}
+    return html`<li><strong class=${isSevere(title) ? 'error' : ''}>${title}</strong> ${time}
       <p class="message">${message}</p><p class="message mono">${[type, reason].filter(Boolean).join(': ')}</p>${stack ? stackTrace(stack) : ''}
       ${others.length > 0 ? html`<details><summary>Attributes</summary>${others.map(attribute => this.attribute(attribute))}</details>` : ''}</li>`;
   }
@@ -162,7 +179,7 @@ class SpanDetail extends LitElement {
     return html`<li class="link"><a href=${tracePath(traceId, {span: spanId})}>${title || html`<span class="mono">${spanId}</span>`}</a>
       <span class="muted small">${nodeId ?? service ?? ''}
         ${here === undefined ? html`in trace <span class="mono">${traceId.slice(0, 16)}…</span>` : 'in this trace'}</span>
-      ${attributes.map((/** @type {Attribute} */ attribute) => this.attribute(attribute))}</li>`;
+      ${attributes.map((/** @type {Attribute} */ attribute) => this.attribute(attribute, this.span.name, false))}</li>`;
   }
 
   origin() {

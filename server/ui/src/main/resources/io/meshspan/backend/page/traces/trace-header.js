@@ -3,7 +3,8 @@ import {LitElement, html, css} from 'lit';
 import {base, marks, send} from '../parts/base.js';
 import {stats} from '../parts/stats.js';
 import {absolute, ago, count, duration, shortTime} from '../model/time.js';
-import {criticalOperations, places} from '../model/trace.js';
+import {criticalOperations} from '../model/operations.js';
+import {places} from '../model/trace.js';
 
 const MOST_ERRORS = 3;
 const MOST_CRITICAL = 3;
@@ -119,7 +120,7 @@ class TraceHeader extends LitElement {
           .slice(0, MOST_NODES)
           .map(
             node =>
-              html` <li class="shade-${trace.shadeOf.get(node.name) % 6}">
+              html` <li .style=${`--mark:var(--${trace.nodeColor.get(node.name)})`}>
                 <span class="mark"></span>${node.name} <span class="muted">${count(node.spans)}</span>${node.errors
                   ? html`<span class="error">${node.errors} failed</span>`
                   : ''}
@@ -149,9 +150,9 @@ class TraceHeader extends LitElement {
             .slice(0, MOST_CRITICAL)
             .filter(({nanos}, index) => index === 0 || nanos > total / 100)
             .map(
-              ({row, nanos, repeats}) =>
+              ({row, nanos, rows: same}) =>
                 html` <button @click=${() => send(this, 'choose-row', row)}>
-                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${blame(trace, row, repeats)}
+                  <strong>${Math.round((100 * nanos) / total)} %</strong> ${blame(trace, row, same.length)}
                 </button>`,
             )}
           ${skipped(trace.beyondQuorum, 'replication', 'beyond the quorum')}

@@ -97,7 +97,7 @@ class TraceList extends LitElement {
   row(trace) {
     const inner = trace.match?.first === false ? trace.match : null;
     return html`<tr>
-      <td><a class="root" href=${tracePath(trace.id, inner ? {span: inner.spanId} : {})}>
+      <td><a class="root" href=${tracePath(trace.id, {span: trace.opensAt})}>
         <span class="text">${trace.name} <span class="from muted">${trace.service}${trace.called ? ` → ${trace.called}` : ''}</span>
           ${inner ? html`› ${inner.name} <span class="from muted">${inner.service}</span>` : ''}
           ${trace.isRootMissing ? html`<span class="outcome" title="The root span has not been received. This is the earliest span.">root missing</span>` : ''}

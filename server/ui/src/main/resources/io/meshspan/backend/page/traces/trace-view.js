@@ -9,12 +9,16 @@ import {Shortcuts} from '../parts/shortcuts.js';
 import {clockShifts, shifted} from '../model/clock-skew.js';
 import {incidents} from '../model/incidents.js';
 import {lastSegment, pathTo, readState, tracePath} from '../model/route.js';
+import {sum} from '../model/sums.js';
+import {count} from '../model/time.js';
 import {crossings, find, isInstant, readTrace} from '../model/trace.js';
 import {missingParents} from './missing-parents.js';
 import {Pauses} from './pauses.js';
 import {sendNotice} from './sends.js';
 import {spaceTime} from './space-time.js';
+import {toggle, toggleStyles} from './toggle.js';
 import {stallNotice, unfinishedNotice} from './trace-notices.js';
+import {logsOf} from './trace-tables.js';
 import './save-traces.js';
 import './span-detail.js';
 import './trace-header.js';
@@ -22,7 +26,9 @@ import './trace-waterfall.js';
 
 /** @typedef {import('../model/trace.js').Trace} Trace */
 
-const DEFAULTS = Object.freeze({span: '', zoom: '', closed: '', fold: '', find: '', view: 'bars', path: 'on', clocks: ''});
+const DEFAULTS = Object.freeze({span: '', zoom: '', closed: '', fold: '', unfolded: '', root: '', find: '', only: '', view: 'bars', path: 'on', clocks: ''});
+
+const TABLES = ['operations', 'logs'];
 
 /** @param {URL} url */
 export const view = url => html`<trace-view .traceId=${lastSegment(url)} .state=${readState(url, DEFAULTS)}></trace-view>`;
@@ -30,10 +36,11 @@ export const view = url => html`<trace-view .traceId=${lastSegment(url)} .state=
 /** One trace: header, waterfall and the selected span. */
 class TraceView extends LitElement {
   static properties = {traceId: {}, state: {}};
-  static styles = [base, css`
-    .head { padding: var(--s4) var(--s5) var(--s3); background: var(--panel); border-bottom: 1px solid var(--line); display: grid; gap: var(--s2); }
+  static styles = [base, toggleStyles, css`
+    .head { padding: var(--s4) var(--s5) var(--s3); background: var(--panel); border-bottom: 1px solid var(--line); display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s2); }
     .tools { display: flex; flex-wrap: wrap; gap: var(--s2); align-items: center; }
-    .tools input { width: 220px; } .tools select { max-width: 200px; }
+    .toggle { max-width: 100%; overflow-x: auto; }
+    .tools input { width: 200px; } .tools select { max-width: 200px; }
     .overlaps { line-height: 24px; } .overlaps a { color: inherit; font-weight: 600; text-decoration: underline; }
     .send { font-size: var(--small); overflow-wrap: anywhere; } .send a { text-decoration: underline; }
     .lanes { padding: var(--s4) var(--s3); min-width: 0; }
@@ -48,7 +55,7 @@ class TraceView extends LitElement {
       .split.chosen trace-waterfall { border-right: 0; }
       .split span-detail { border-top: 1px solid var(--line); position: fixed; left: 0; right: 0; bottom: 0; top: auto; max-height: 46vh; box-shadow: 0 -6px 24px rgb(0 0 0 / .18); z-index: 5; }
     }
-    @media (max-width: 640px) { .head { padding: var(--s3); } .alone { margin: var(--s3); } .tools input { flex: 1; min-width: 120px; } }
+    @media (max-width: 640px) { .head { padding: var(--s3); } .alone { margin: var(--s3); } .tools input { flex: 1; min-width: 150px; } .toggle button { padding-inline: 6px; font-size: var(--small); } }
   `];
 
   constructor() {
@@ -69,11 +76,12 @@ class TraceView extends LitElement {
       ['Find in this trace', {'/': () => this.renderRoot.querySelector('input')?.focus()}],
       ['Next, previous match', {n: () => this.cycle(this.found, 1), N: () => this.cycle(this.found, -1)}],
       ['Zoom to the selected span', {z: () => this.zoomToSpan()}],
+      ['Make the selected span the root', {r: () => this.makeRoot()}],
       ['Zoom out', {0: () => this.write({zoom: ''})}],
       ['Switch between waterfall and table', {v: () => this.switchTo('table')}],
       ['Switch between waterfall and lanes of nodes', {x: () => this.switchTo('nodes')}],
       ['Show or hide the critical path', {c: () => this.switchPath()}],
-      ['Close the span, then zoom out, then clear the search', {Escape: () => this.back()}],
+      ['Close the span, then show the whole trace, then clear the search', {Escape: () => this.back()}],
     ]);
   }
 
@@ -88,7 +96,14 @@ class TraceView extends LitElement {
       if (this.trace?.incidents.length) this.incidents.run();
     }
     this.selected = this.trace?.rowOf.get(this.state.span) ?? -1;
-    this.found = this.trace ? find(this.trace, this.state.find) : [];
+    this.found = this.trace ? this.withinRoot(find(this.trace, this.state.find)) : [];
+  }
+
+  /** @param {number[]} rows */
+  withinRoot(rows) {
+    const {rowOf, subtreeEnd} = /** @type {Trace} */ (this.trace);
+    const root = rowOf.get(this.state.root);
+    return root === undefined ? rows : rows.filter(row => row >= root && row < subtreeEnd[root]);
   }
 
   /** The trace, or null where the backend has none with this id. @param {AbortSignal} signal */
@@ -138,16 +153,19 @@ class TraceView extends LitElement {
 
   back() {
     if (this.state.span) this.write({span: ''});
-    else if (this.state.zoom) this.write({zoom: ''});
-    else if (this.state.find) this.write({find: ''});
+    else if (this.state.zoom || this.state.root) this.write({zoom: '', root: ''});
+    else if (this.state.find) this.write({find: '', only: ''});
   }
 
-  zoomToSpan() {
+  /** @param {Record<string, string>} [change] */
+  zoomToSpan(change) {
     if (!this.trace || this.selected < 0) return;
     const [from, to] = [this.trace.from[this.selected], this.trace.to[this.selected]];
     const margin = Math.max(1, (to - from) * 0.05);
-    this.write({zoom: `${Math.max(0, Math.floor(from - margin))}-${Math.ceil(to + margin)}`}, 'push');
+    this.write({zoom: `${Math.max(0, Math.floor(from - margin))}-${Math.ceil(to + margin)}`, ...change}, 'push');
   }
+
+  makeRoot() { this.zoomToSpan({root: this.state.span}); }
 
   render() {
     return this.loader.render('Loading the trace', found => (found ? this.content({...found, trace: this.trace ?? found.trace}) : html`
@@ -178,11 +196,11 @@ class TraceView extends LitElement {
         <div class="tools">${isAlone ? '' : this.viewTools(trace, hasNoBars)}${this.actions(trace, hasNoBars)}</div>
       </header>
       ${isAlone ? html`<span-detail class="alone" .isAlone=${true} .trace=${trace} .registry=${registry}></span-detail>` : html`<div class="split ${this.selected >= 0 ? 'chosen' : ''}">
-        ${this.state.view === 'nodes' ? this.spaceTime(trace) : html`<trace-waterfall .trace=${trace} .state=${state} .selected=${this.selected} .foundRows=${this.found}
+        ${this.otherView(trace) ?? html`<trace-waterfall .trace=${trace} .state=${state} .selected=${this.selected} .foundRows=${this.found}
           @choose-row=${detail(row => this.choose(row, 'push'))} @step-row=${detail(row => this.choose(row))}
           @state-change=${detail(change => this.write(change))}></trace-waterfall>`}
         ${this.selected < 0 ? '' : html`
-          <span-detail .trace=${trace} .row=${this.selected} .registry=${registry} @close=${() => this.write({span: ''})}></span-detail>`}
+          <span-detail .trace=${trace} .row=${this.selected} .registry=${registry} @close=${() => this.write({span: ''})} @make-root=${this.makeRoot}></span-detail>`}
       </div>`}`;
   }
 
@@ -191,29 +209,50 @@ class TraceView extends LitElement {
     return all.length === 0 ? '' : html`<section class="during"><h2>During this trace</h2>${incidentRows(all, {most: all.length})}</section>`;
   }
 
-  /** @param {Trace} trace */
-  spaceTime(trace) {
+  /** Null for the waterfall and its table. @param {Trace} trace */
+  otherView(trace) {
+    const {view: shape, find: text, zoom} = this.state;
     const pathOf = (/** @type {number} */ row) => tracePath(this.traceId, {...this.state, span: trace.spans[row].spanId}, DEFAULTS);
-    return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
-      ${trace.pauses?.list()}${spaceTime(trace, this.state.zoom, pathOf)}</div>`;
+    if (shape === 'nodes') {
+      return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
+        ${trace.pauses?.list()}${spaceTime(trace, zoom, pathOf)}</div>`;
+    }
+    if (!TABLES.includes(shape)) return null;
+    const rows = text.trim() ? this.found : this.withinRoot([...trace.spans.keys()]);
+    return html`<trace-tables .trace=${trace} .rows=${rows} .view=${shape} .find=${text} .pathOf=${pathOf}></trace-tables>`;
   }
 
   /** @param {Trace} trace @param {boolean} hasNoBars */
   viewTools(trace, hasNoBars) {
-    const deepest = trace.depth.reduce((most, depth) => Math.max(most, depth), 0);
-    const folds = [['', 'Collapse nothing'], ...[1, 2, 3, 4].filter(depth => depth <= deepest).map(depth => [`depth:${depth}`, `Collapse to level ${depth}`]),
-      ...[...trace.shadeOf.keys()].slice(0, 50).map(node => [`node:${node}`, `Collapse ${node}`])];
-    const {find: text, view: shape, fold, path} = this.state;
+    const {find: text, view: shape, only} = this.state;
+    const logs = sum(trace.spans, span => logsOf(span).length);
+    /** @type {import('./toggle.js').Choice[]} */
+    const views = [['bars', 'Waterfall', 'The spans as bars'], ['table', 'Table', 'The spans as a table (v)'],
+      ['nodes', 'Space-time', 'A lane for each node, with messages as arrows (x)'], ['operations', 'By operation', 'The time of each operation'],
+      ['logs', `Logs ${count(logs)}`, 'The logs, exceptions and events of all spans']];
+    const offered = views.filter(([name]) => !(hasNoBars && ['bars', 'operations'].includes(name)) && (name !== 'logs' || logs > 0));
+    const isWaterfall = shape !== 'nodes' && !TABLES.includes(shape);
     return html`
+      ${toggle('View', offered, hasNoBars && shape === 'bars' ? 'table' : shape, chosen => this.write({view: chosen}))}
       <input type="search" aria-label="Find in this trace" placeholder="Find in this trace" .value=${text}
         @input=${value(find => this.write({find}))}
         @keydown=${(/** @type {KeyboardEvent} */ event) => { if (event.key === 'Enter') this.cycle(this.found, 1); }}>
       ${text ? html`<span class="muted small" role="status">${this.found.length} of ${trace.spans.length} spans</span>` : ''}
-      <button ?hidden=${hasNoBars} aria-pressed=${shape === 'table'} title="Switch between waterfall and table (v)" @click=${() => this.switchTo('table')}>Table</button>
-      <button aria-pressed=${shape === 'nodes'} title="A lane for each node, with messages as arrows (x)" @click=${() => this.switchTo('nodes')}>Space-time</button>
-      <button ?hidden=${hasNoBars} aria-pressed=${path === 'on'} title="Underline what the trace waited for (c)" @click=${this.switchPath}>Critical path</button>
-      ${deepest === 0 || shape === 'nodes' ? '' : html`<select aria-label="Collapse spans" @change=${value(chosen => this.write({fold: chosen, closed: '', span: ''}))}>
-        ${folds.map(([rule, title]) => html`<option value=${rule} .selected=${rule === fold}>${title}</option>`)}</select>`}`;
+      <button class="only" ?hidden=${!text || !isWaterfall} aria-pressed=${Boolean(only)} @click=${() => this.write(only ? {only: ''} : {only: 'on', fold: '', closed: ''})}>Matches only</button>
+      <button ?hidden=${hasNoBars} aria-pressed=${this.state.path === 'on'} title="Underline what the trace waited for (c)" @click=${this.switchPath}>Critical path</button>
+      ${isWaterfall ? this.foldMenu(trace) : ''}`;
+  }
+
+  /** @param {Trace} trace */
+  foldMenu(trace) {
+    const deepest = trace.depth.reduce((most, depth) => Math.max(most, depth), 0);
+    const folds = [['', 'Collapse repeats'], ['none', 'Expand all'], ...[1, 2, 3, 4].filter(depth => depth <= deepest).map(depth => [`depth:${depth}`, `Collapse to level ${depth}`]),
+      ...[...trace.nodeColor.keys()].slice(0, 50).map(node => [`node:${node}`, `Collapse ${node}`])];
+    const {fold, unfolded} = this.state;
+    // After a click has expanded a repeat, no entry applies, and choosing one collapses it again.
+    return deepest === 0 && !unfolded && !fold ? '' : html`<select aria-label="Collapse spans" @change=${value(chosen => this.write({fold: chosen, closed: '', unfolded: '', span: ''}))}>
+      <option hidden .selected=${Boolean(unfolded)}>Collapse…</option>
+      ${folds.map(([rule, title]) => html`<option value=${rule} .selected=${rule === fold && !unfolded}>${title}</option>`)}</select>`;
   }
 
   /** @param {Trace} trace @param {boolean} hasNoBars */
@@ -221,7 +260,8 @@ class TraceView extends LitElement {
     return html`
       <button ?hidden=${hasNoBars} @click=${() => go(this, pathTo('/compare', {first: trace.id}))}>Compare</button>
       <save-traces .ids=${[trace.id]}></save-traces>${this.link()}${traceLogsLink(trace)}
-      ${this.state.zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}`;
+      ${this.state.root ? html`<button class="whole" @click=${() => this.write({root: '', zoom: ''})}>Show the whole trace</button>`
+        : this.state.zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}`;
   }
 }
 customElements.define('trace-view', TraceView);
