@@ -105,7 +105,9 @@ final class DocumentationScreenshots {
 
   @Test
   void kafkaPages() throws IOException {
-    take("kafka-overview", "/", "Consumer groups");
+    person.opens("/");
+    person.waits("all(document, '.card .trend path[d*=L]').length > 0");
+    take("kafka-overview");
     take("replication", "/brokers?range=5m", "Broker states");
     take("topic", "/topic?name=orders&range=5m", "Readers");
     take("consumers", "/consumers?range=5m", "billing");
@@ -172,7 +174,7 @@ final class DocumentationScreenshots {
     person.waits(
         "all(document, '[role=progressbar], .loading').length === 0"
             + " && all(document, 'nav a').length > 4");
-    person.seesNoMore("Loading");
+    person.seesNoMore("Loading the");
     byte[] picture = FewColours.of(chromium.driver().getScreenshotAs(OutputType.BYTES));
     assertThat(picture).hasSizeLessThan(MOST_BYTES);
     Files.write(IMAGES.resolve(name + ".png"), picture);

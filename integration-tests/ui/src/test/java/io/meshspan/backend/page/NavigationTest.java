@@ -83,6 +83,15 @@ class NavigationTest {
   }
 
   @Test
+  void aRouteLeadsToItsTraces() {
+    person.types(BOX, "/items");
+
+    person.seesAtAddress("/traces?q=");
+    person.sees("GET /items web");
+    assertThat(person.text()).doesNotContain("POST /orders");
+  }
+
+  @Test
   void aTypoSaysThatNothingHasTheName() {
     person.types(BOX, "kafak-3");
 

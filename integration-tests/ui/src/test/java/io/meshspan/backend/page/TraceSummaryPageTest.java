@@ -105,6 +105,21 @@ final class TraceSummaryPageTest {
   }
 
   @Test
+  void aReplicationIsLabeledByItsFollowerExceptOnThatFollower() {
+    TraceScript trace =
+        new TraceScript("%032x".formatted(0x5e4), System.currentTimeMillis() - 7_200_000);
+    trace.span(-1, "oslo", "raft.log_replicate", "CLIENT", 0, 900).with("raft.follower.id", "riga");
+    trace
+        .span(0, "riga", "raft.log_replicate", "SERVER", 100, 500)
+        .with("raft.follower.id", "riga");
+    page.sends(trace);
+
+    person.opens("/trace/" + trace.id());
+
+    seesRows("raft.log_replicate riga", "raft.log_replicate");
+  }
+
+  @Test
   void aClickUnfoldsOneRepeatAndTheMenuFoldsItAgain() {
     person.opens(PATH);
     seesRows(8);

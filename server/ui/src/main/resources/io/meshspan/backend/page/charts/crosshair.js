@@ -9,7 +9,7 @@ export const pointAt = time => dispatchEvent(new CustomEvent(EVENT, {detail: tim
 
 /** Lies over a chart, and shows its values at the time that the reader points at in any chart. */
 class ChartCrosshair extends LitElement {
-  static properties = {scene: {}, width: {}, time: {state: true}};
+  static properties = {scene: {}, time: {state: true}};
   static styles = css`
     :host {
       position: absolute;
@@ -25,15 +25,11 @@ class ChartCrosshair extends LitElement {
     }
     .values {
       position: absolute;
-      top: -2px;
+      inset: -2px 0 auto;
+      justify-content: center;
       display: flex;
       flex-wrap: wrap;
       gap: 0 var(--s3);
-      box-sizing: border-box;
-      max-width: 100%;
-      padding: 0 var(--s2);
-      border: 1px solid var(--line);
-      border-radius: 6px;
       background: var(--panel);
     }
     i {
@@ -47,7 +43,6 @@ class ChartCrosshair extends LitElement {
   constructor() {
     super();
     this.scene = /** @type {import('./scene.js').Scene} */ ({});
-    this.width = 0;
     /** @type {number | null} */
     this.time = null;
     this.follow = (/** @type {Event} */ event) => {
@@ -73,7 +68,7 @@ class ChartCrosshair extends LitElement {
     return html`<div class="line" .style=${`left:${x}px`}></div>
       ${values.length === 0
         ? ''
-        : html`<div class="values" .style=${x > this.width / 2 ? 'left:0' : 'right:0'}>
+        : html`<div class="values">
             ${timeOfDay(time)}
             ${values.map(
               ({name, colour, text}) =>

@@ -194,7 +194,7 @@ class MarkChart extends LitElement {
       >
         <canvas aria-hidden="true"></canvas>
       </div>
-      <chart-crosshair aria-hidden="true" .scene=${this.scene} .width=${this.width}></chart-crosshair>
+      <chart-crosshair aria-hidden="true" .scene=${this.scene}></chart-crosshair>
       ${drag
         ? html`<div
             class="selection"

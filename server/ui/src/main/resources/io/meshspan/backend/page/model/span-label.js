@@ -19,10 +19,12 @@ export function labelsOf(spans, registry) {
       ENDINGS.flatMap(ending => keys.filter(key => key.endsWith(ending))),
     );
   }
-  return spans.map(({name, follower, attributes = []}) => {
+  return spans.map(({name, kind, node, follower, attributes = []}) => {
+    // A row already names its node, and the follower that an internal span waits for.
+    const named = [node, kind === 'INTERNAL' && follower];
     for (const key of keysByName.get(name) ?? UNTYPED) {
       const text = textOf({attributes}, key);
-      if (text && text !== follower) return name.includes(text) ? '' : text;
+      if (text) return name.includes(text) || named.includes(text) ? '' : text;
     }
     return '';
   });

@@ -24,7 +24,11 @@ export const overviewStyles = css`
     flex: 1 1 480px;
     min-width: 0;
   }
+  .verdict > :has(table) {
+    flex-basis: 660px;
+  }
   .card {
+    container-type: inline-size;
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s2);
@@ -69,9 +73,9 @@ export const overviewStyles = css`
     overflow: visible;
   }
   .card .trend svg {
-    width: min(10vw, 150px);
+    width: clamp(36px, 14cqw - 50px, 150px);
     height: 20px;
-    margin-left: var(--s4);
+    margin-left: 1cqw;
   }
   .trend svg:has([d='']) {
     display: none;
@@ -89,7 +93,7 @@ export const overviewStyles = css`
   .trend span {
     min-width: 3em;
   }
-  .card .trend span,
+  .card .trend svg:not(:has([d=''])) + span,
   td:last-child .trend span {
     min-width: 4.2em;
   }

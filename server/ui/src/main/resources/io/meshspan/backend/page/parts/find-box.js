@@ -27,7 +27,13 @@ const pathOf = ({type, name, mesh = ''}) =>
   type === 'protocol' ? pathTo(`/protocols/${name}`) : pathTo(TYPES[type][1], {name: localName(name, mesh), mesh});
 
 /** @param {string} text */
-const isQuery = text => text.includes('{') || isTraceId(text);
+const isQuery = text => isTraceQl(text) || isTraceId(text);
+
+/** The braces of a route's parameter follow a slash. @param {string} text */
+const isTraceQl = text => /(?<!\/)\{/.test(text);
+
+/** A route is a part of the names of its requests. @param {string} route */
+const queryOfRoute = route => `{ name =~ ${JSON.stringify(`.*${route.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}.*`)} }`;
 
 /** Finds brokers, nodes, topics, groups, services and protocols by name. It also takes a trace ID or TraceQL. */
 class FindBox extends QueryLine {
@@ -66,7 +72,7 @@ class FindBox extends QueryLine {
   /** @param {string} typed @returns {Promise<any[]>} */
   async optionsFor(typed) {
     const q = this.input.value.trim();
-    if (q.includes('{')) return super.optionsFor(typed);
+    if (isTraceQl(q)) return super.optionsFor(typed);
     if (!q || isTraceId(q)) return [];
     const {matches} = await api.within('names', {q, limit: MOST_MATCHES}, interval(this.time, Date.now()));
     return matches;
@@ -87,6 +93,7 @@ class FindBox extends QueryLine {
     await this.suggest();
     if (text !== this.text || this.hint) return;
     if (this.options.length > 0) this.accept(this.options[0]);
+    else if (text.includes('/')) this.open(pathOfQuery(queryOfRoute(text), this.time));
     else
       this.hint = `Nothing is named "${text}" in this time range. To search spans, write TraceQL: { name = "${text}" }`;
   }

@@ -50,6 +50,7 @@ class SpanDetail extends LitElement {
     h3 { font-size: var(--small); font-weight: 600; color: var(--muted); margin-bottom: var(--s2); display: flex; gap: 6px; align-items: center; }
     .facts { display: grid; grid-template-columns: 84px minmax(0, 1fr); gap: 2px var(--s3); margin-top: var(--s2); }
     .facts dt { color: var(--muted); }
+    .root { margin-top: var(--s2); }
     .attribute { padding: 5px 0; } .attribute + .attribute { border-top: 1px solid var(--line); }
     .pair { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--s3); } .pair .key { min-width: min(50%, 280px); }
     .use { float: right; display: flex; margin-top: -2px; opacity: 0; } .attribute:hover > .use, .use:focus-within { opacity: 1; }
@@ -85,9 +86,9 @@ class SpanDetail extends LitElement {
     const brief = registry.spans.get(span.name)?.brief;
     return html`<aside aria-label="Span">
       <section><div class="top"><h2 class=${trace.colour[row]}><span class="mark"></span><span>${span.name}</span></h2>
-        <button class="root" ?hidden=${trace.parent[row] < 0 || trace.subtreeEnd[row] === row + 1} title="Show only this span and its descendants (r)" @click=${() => send(this, 'make-root')}>Make root</button>
         <button class="plain" ?hidden=${this.isAlone} aria-label="Close" title="Close (Esc)" @click=${() => send(this, 'close')}>✕</button></div>
-        ${brief ? html`<p class="brief">${brief}</p>` : ''}${this.facts()}</section>
+        ${brief ? html`<p class="brief">${brief}</p>` : ''}${this.facts()}
+        <button class="root" ?hidden=${trace.parent[row] < 0 || trace.subtreeEnd[row] === row + 1} title="Show only this span and its descendants (r)" @click=${() => send(this, 'make-root')}>Make root</button></section>
       ${isError(span) ? html`<section class="notice failure"><h3 class="error">Error</h3>
         <p>${span.status.message || (span.events.some(isLog) ? 'See its exceptions and logs below.' : 'The span has no error message.')}</p></section>` : ''}
       ${this.events('Exceptions and logs', isLog)}${selfTime(span, trace.selfTimes.get(row))}
