@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoppedJobsTest {
   private final Jvms jvms = Jvms.ofReplicas();
@@ -130,34 +131,36 @@ final class StoppedJobsTest {
     assertThat(alerts()).isEmpty();
   }
 
-  @Test
-  void aJobThatMovesWithTheLeaderIsNoHarmThoughEachMemberIsAService() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "aaaaaaaaaaaabbbbbbbbbbbb",
+        "aaaaaaaaaabaaaaaaaaaaaaaaaaaaaabbbbbbbbbbbbbbbbbb",
+        "aaaaaaaaaaaabbcbbbbbbbbbbb"
+      })
+  void aJobThatMovesWithTheLeaderIsNoHarmThoughEachMemberIsAService(String leaders) {
     Jvms members = new Jvms();
-    members.run("a", 0, 600, "service.name", "a");
-    members.run("b", 0, 600, "service.name", "b");
-    for (int at = 10; at < 600; at += 2) {
-      members
-          .scene
-          .span(at < 200 || (at > 230 && at < 400) ? "a" : "b", "Rounds.invite", at)
-          .lasting(0.05)
-          .add();
+    int end = 30 * leaders.length();
+    List.of("a", "b", "c").forEach(node -> members.run(node, 0, end, "service.name", node));
+    for (int run = 0; run < leaders.length(); run++) {
+      members.scene.span(leaders.substring(run, run + 1), "Rounds.invite", 10 + 30 * run).add();
     }
 
     assertThat(members.scene.findings()).isEmpty();
   }
 
   @Test
-  void aJobThatAnotherServiceHasRunAllAlongHidesNoStop() {
+  void aMemberThatHasRunTheJobAllAlongNeitherHidesAStopNorEndsItByPausing() {
     Jvms members = new Jvms();
     members.run("store-1", 0, 600);
     members.run("cart-1", 0, 600, "service.name", "cart");
-    for (int at = 10; at < 600; at += 2) {
+    for (int at = 10; at < 600; at += at == 400 ? 20 : 2) {
       for (String node : at < 200 ? List.of("store-1", "cart-1") : List.of("cart-1")) {
         members.scene.span(node, "Files.clean", at).lasting(0.05).add();
       }
     }
 
-    assertThat(Scene.names(members.scene.findings())).containsExactly("stopped-job store");
+    assertThat(members.only("stopped-job store").until()).isEmpty();
   }
 
   @Test

@@ -57,9 +57,6 @@ public final class JobRule implements Rule {
   /** A schedule for business hours ends at a full hour, which in some time zones is a half. */
   private static final long END_OF_HOURS = 30 * MINUTE;
 
-  /** A leader that is cut off may go on for a while after its successor has begun. */
-  private static final long HANDOVER = MINUTE;
-
   /** As for failing requests. */
   private static final long NORMAL_AFTER = DAY;
 
@@ -79,6 +76,10 @@ public final class JobRule implements Rule {
   /** By thread, the end of its latest call without a parent. */
   private final BoundedMap<Key, Long> calledAt =
       new BoundedMap<>(MAX_SCHEDULES, at -> at, () -> {});
+
+  /** By job of a cluster, the schedule with its latest run. */
+  private final BoundedMap<Job, Schedule> latest =
+      new BoundedMap<>(MAX_SCHEDULES, each -> each.completedAt, () -> {});
 
   private long evaluatedAt = NEVER;
   private long skippedAt = NEVER;
@@ -113,7 +114,7 @@ public final class JobRule implements Rule {
       return;
     }
     if (span.kind() == SpanKind.INTERNAL) {
-      scheduleOf(span, node, now).add(span, true, now);
+      onRun(span, node, true, now);
     } else if (span.kind() == SpanKind.CLIENT) {
       String thread = Attributes.text(span, AttributeNames.THREAD_NAME);
       if (!thread.isEmpty() && !OF_POOL.matcher(thread).find()) {
@@ -123,20 +124,23 @@ public final class JobRule implements Rule {
         if (READ.matcher(span.name()).lookingAt()) {
           // The later calls of a run depend on what its first one has found.
           boolean isFirst = last == null || span.startEpochNanos() - last >= Schedule.MIN_PAUSE;
-          scheduleOf(span, node, now).add(span, isFirst, now);
+          onRun(span, node, isFirst, now);
         }
       }
     }
   }
 
-  private Schedule scheduleOf(Span run, Node node, long now) {
+  private void onRun(Span run, Node node, boolean beginsRun, long now) {
     Key key = new Key(node, OperationNames.withoutIds(run.name()));
     Schedule schedule = schedules.get(key);
     if (schedule == null || !schedule.isOfRunningProcess()) {
       schedule = new Schedule(node, key.name(), now);
       schedules.put(key, schedule, now);
     }
-    return schedule;
+    Job job = new Job(node.clusterKey(), key.name());
+    schedule.countTurn(schedule.equals(latest.get(job)), now);
+    schedule.add(run, beginsRun, now);
+    latest.put(job, schedule, now);
   }
 
   /** Records that spans were dropped, which may have been runs. */
@@ -155,6 +159,7 @@ public final class JobRule implements Rule {
     }
     evaluatedAt = now;
     calledAt.values().removeIf(at -> now - at > MINUTE);
+    latest.values().removeIf(it -> !it.isOfRunningProcess());
     ToLongFunction<Schedule> completedAt = completedAnywhere();
     schedules.values().removeIf(it -> isObsolete(it, completedAt.applyAsLong(it), now));
     schedules.values().stream()
@@ -166,25 +171,18 @@ public final class JobRule implements Rule {
 
   /**
    * A job may move to another replica, as with a leader or a shared lock. A cluster's members may
-   * each be a service; there it has moved if another member has taken it up since.
+   * each be a service; there a job moves only if one member at a time has run it.
    */
   private ToLongFunction<Schedule> completedAnywhere() {
     Map<Job, Long> inService = new HashMap<>();
-    Map<Job, Schedule> newest = new HashMap<>();
     for (Schedule each : schedules.values()) {
       inService.merge(new Job(each.node.service(), each.name), each.completedAt, Math::max);
-      newest.merge(clusterJobOf(each), each, (a, b) -> a.resumedAt > b.resumedAt ? a : b);
     }
     return job -> {
-      Schedule successor = newest.get(clusterJobOf(job));
-      boolean hasMoved = successor.resumedAt > job.completedAt - HANDOVER;
       long at = inService.get(new Job(job.node.service(), job.name));
-      return hasMoved ? Math.max(at, successor.completedAt) : at;
+      Schedule last = latest.get(new Job(job.node.clusterKey(), job.name));
+      return last != null && job.runsAlone() ? Math.max(at, last.completedAt) : at;
     };
-  }
-
-  private static Job clusterJobOf(Schedule schedule) {
-    return new Job(schedule.node.clusterKey(), schedule.name);
   }
 
   private static boolean isObsolete(Schedule job, long completedAnywhereAt, long now) {

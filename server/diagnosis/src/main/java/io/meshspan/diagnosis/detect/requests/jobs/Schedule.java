@@ -46,6 +46,9 @@ final class Schedule {
   private long lastStart;
   private long lastEnd;
 
+  /** How many more of its runs followed its own than another node's. */
+  private int turnsAlone;
+
   /** Whether its present gap has fired an alert, and so is no part of the baseline. */
   boolean hasAlert;
 
@@ -55,9 +58,6 @@ final class Schedule {
   SpanRef last;
   long completedAt;
   long completedEnd;
-
-  /** Its first run, or the first after a pause of several intervals. */
-  long resumedAt;
 
   /** The runs that have failed since the last one that completed, and the latest error. */
   long failures;
@@ -69,7 +69,6 @@ final class Schedule {
     this.name = name;
     process = node.process();
     firstAt = now;
-    resumedAt = now;
     completedAt = now;
   }
 
@@ -97,11 +96,22 @@ final class Schedule {
       failures = 0;
       hasAlert = false;
     }
-    resumedAt = (start - lastStart) / OVERDUE > interval ? now : resumedAt;
     interval = start - lastStart;
     pause = start - lastEnd;
     lastStart = start;
     lastEnd = end;
+  }
+
+  /** Call it before a run is added. Runs that arrive in one batch count once. */
+  void countTurn(boolean followsOwnRun, long now) {
+    if (now - completedAt >= MIN_PAUSE) {
+      turnsAlone = Math.max(-MEMORY, Math.min(MEMORY, turnsAlone + (followsOwnRun ? 1 : -1)));
+    }
+  }
+
+  /** Whether no other node of its cluster runs the job at the same time, as with a leader's. */
+  boolean runsAlone() {
+    return turnsAlone > 0;
   }
 
   private static boolean isNear(long time, long usual) {
