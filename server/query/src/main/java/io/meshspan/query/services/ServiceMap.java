@@ -86,14 +86,9 @@ public record ServiceMap(
     ComponentNames names =
         new ComponentNames(all, ComponentNames.home(mesh, all), reader.services());
 
+    // A scan that has skipped steps has no trends.
     List<Node> nodes =
-        nodes(
-            traffic,
-            all,
-            names,
-            range,
-            reader.scale(),
-            hasTrends && reader.scale() <= 1); // or steps are missing
+        nodes(traffic, all, names, range, reader.scale(), hasTrends && reader.scale() <= 1);
     List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
     Set<Component> ends = new HashSet<>();
     shown.forEach(node -> ends.add(node.component()));

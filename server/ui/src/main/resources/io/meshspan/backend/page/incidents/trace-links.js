@@ -23,7 +23,10 @@ export function traceLinks({cause, consequences}) {
   const scope = {...rangeAround(cause, 60_000), mesh: namedMesh(cause)};
   const own = {...scope, service, operation: example?.span ?? ''};
   const failure = [cause, ...consequences].find(each => FAILED.test(each.kind));
-  const failed = failure === cause ? own : {...scope, operation: failure?.evidence[0]?.span ?? ''};
+  const failed =
+    failure === cause
+      ? own
+      : {...scope, mesh: namedMesh(failure ?? cause), operation: failure?.evidence[0]?.span ?? ''};
   const link = (/** @type {string} */ name, /** @type {string} */ href, /** @type {string} */ text) =>
     html`<a class=${name} href=${href}>${text}</a>`;
   return [

@@ -14,6 +14,9 @@ import '../services/service-map.js';
 /** A larger map would fill several screens. The Services page has all of it. */
 const MOST_BOXES = 30;
 
+/** A trend has 60 steps, so each lasts at most a minute then. */
+const SHORT_RANGE_NANOS = 3_600_000_000_000n;
+
 /**
  * @param {import('../model/services.js').Scope} state
  * @param {string[]} members of clusters, which have a map of their own @param {AbortSignal} signal
@@ -31,6 +34,8 @@ export async function loadServices(state, members, signal) {
   return {
     services,
     linked,
+    // Exporters may still hold much of a short last step.
+    steps: !isFixed(state) && within.end - within.start <= SHORT_RANGE_NANOS ? -1 : undefined,
     rows: services
       .toSorted((a, b) => strength(b.name) - strength(a.name) || byName(a.name, b.name))
       .map(each => rowOf(each, marks.get(each.name))),

@@ -19,7 +19,7 @@ import {trend} from './trend.js';
 const FEW_SERVICES = 4;
 const MOST_SERVICES = 12;
 
-/** The trend that goes with a figure. Its last step is left out: exporters may still hold its spans. @type {Readonly<Record<string, string>>} */
+/** The trend that goes with a figure. @type {Readonly<Record<string, string>>} */
 const TRENDS = Object.freeze({request_rate: 'rate', error_share: 'errorShare', p95: 'p95Millis'});
 
 /** The page of a cluster, by its type. @type {Readonly<Record<string, string>>} */
@@ -93,7 +93,7 @@ function serviceCard(label, services, total, map) {
                 </td>
                 ${[...columns.keys()].map(name => {
                   const {text = '–', abnormal} = service.figures.find(each => each.name === name) ?? {};
-                  return trend(trendsOf(service, map)?.[TRENDS[name]]?.slice(0, -1) ?? [], text, abnormal);
+                  return trend(trendsOf(service, map)?.[TRENDS[name]]?.slice(0, map?.steps) ?? [], text, abnormal);
                 })}
               </tr>`,
           )}

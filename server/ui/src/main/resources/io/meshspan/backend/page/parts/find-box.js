@@ -29,8 +29,8 @@ const pathOf = ({type, name, mesh = ''}) =>
 /** @param {string} text */
 const isQuery = text => isTraceQl(text) || isTraceId(text);
 
-/** The braces of a route's parameter follow a slash. @param {string} text */
-const isTraceQl = text => /(?<!\/)\{/.test(text);
+/** A route may have braces too, but not at its start. @param {string} text */
+const isTraceQl = text => /^[\s(]*\{/.test(text);
 
 /** A route is a part of the names of its requests. @param {string} route */
 const queryOfRoute = route => `{ name =~ ${JSON.stringify(`.*${route.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}.*`)} }`;
