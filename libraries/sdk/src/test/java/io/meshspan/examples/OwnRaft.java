@@ -9,7 +9,7 @@ import io.meshspan.sdk.MeshspanSdk;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.List;
 
-/** The program of {@code docs/applications/raft.md}. */
+/** The program of {@code docs/applications/guide/raft.md}. */
 public final class OwnRaft implements AutoCloseable {
   private static final long TERM = 1;
 

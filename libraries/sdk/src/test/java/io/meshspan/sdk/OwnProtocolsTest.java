@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The programs of docs/applications/raft.md and gossip.md cause the findings that their pages show.
- * Both mostly wait, so Raft runs during the test of gossip.
+ * The programs of docs/applications/guide/raft.md and gossip.md cause the findings that their pages
+ * show. Both mostly wait, so Raft runs during the test of gossip.
  */
 @Tag("process")
 @Timeout(300) // s
@@ -60,7 +60,7 @@ final class OwnProtocolsTest {
 
   @Test
   void ownRaftGetsAFindingForASlowFollower() throws IOException {
-    awaitFindingOf("raft.md", "node-3");
+    awaitFindingOf("guide/raft.md", "node-3");
   }
 
   @Test
