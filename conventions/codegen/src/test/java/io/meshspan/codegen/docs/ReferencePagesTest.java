@@ -31,6 +31,7 @@ class ReferencePagesTest {
     "jaeger-api.md",
     "limits.md",
     "metrics.md",
+    "profile-format.md",
     "sampling.md",
     "settings.md",
     "tempo-api.md"
