@@ -4,6 +4,7 @@ import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.model.Attribute;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 
@@ -136,8 +137,19 @@ final class Block {
     }
     if (numbersById[section] == null) {
       numbersById[section] = decoded(section);
+      if (section == Section.SHAPES) {
+        tables.shapesOfBlocks().computeIfAbsent(entry.number(), any -> distinctShapes());
+      }
     }
     return numbersById[section];
+  }
+
+  private BitSet distinctShapes() {
+    BitSet shapes = new BitSet(tables.shapes().size());
+    for (long shape : numbersById[Section.SHAPES]) {
+      shapes.set(Objects.checkIndex((int) shape, tables.shapes().size()));
+    }
+    return shapes;
   }
 
   private long[] decoded(int section) {
@@ -272,7 +284,7 @@ final class Block {
       long[] shapes = numbers(Section.SHAPES);
       int[] all = new int[rows];
       for (int row = 0; row < rows; row++) {
-        all[row] = tables.shapes().get((int) shapes[row]).layout();
+        all[row] = tables.layoutOfShape()[(int) shapes[row]];
       }
       layouts = all;
     }

@@ -116,9 +116,17 @@ interface CompiledPredicate {
     for (int i = 0; i < tables.resources().size(); i++) {
       accepted.set(i, accepts.test(tables.resources().get(i)));
     }
-    return accepted.isEmpty()
-        ? new ShapePredicate(accepted, tables.shapes().size())
-        : shapes(tables, shape -> accepted.get(shape.resourceNumber()));
+    return new ShapePredicate(
+        shapesWith(tables.resourceOfShape(), accepted), tables.shapes().size());
+  }
+
+  /** The shapes whose resource or layout, as the array has it for each, is accepted. */
+  private static BitSet shapesWith(int[] numbers, BitSet accepted) {
+    long[] shapes = new long[accepted.isEmpty() ? 0 : numbers.length / Long.SIZE + 1];
+    for (int shape = 0; shape < numbers.length && shapes.length > 0; shape++) {
+      shapes[shape >>> 6] |= (accepted.get(numbers[shape]) ? 1L : 0) << shape;
+    }
+    return BitSet.valueOf(shapes);
   }
 
   private static CompiledPredicate shapes(SegmentTables tables, Predicate<SpanShape> accepts) {
@@ -285,7 +293,8 @@ interface CompiledPredicate {
       Column column,
       Predicate<AttributeValue> accepts,
       List<Long> hashes,
-      List<Integer> occurrences)
+      List<Integer> occurrences,
+      SegmentTables tables)
       implements CompiledPredicate {
     static ColumnPredicate of(int number, Column column, OnAttribute test, SegmentTables tables) {
       List<Integer> occurrences = new ArrayList<>();
@@ -300,7 +309,19 @@ interface CompiledPredicate {
           column.type() == Column.Type.STRING && test.bound() instanceof ValueBound.TextIn in
               ? in.texts().stream().map(text -> StringBloomFilter.hash(column.key(), text)).toList()
               : List.of();
-      return new ColumnPredicate(number, column, test.accepts(), hashes, occurrences);
+      return new ColumnPredicate(number, column, test.accepts(), hashes, occurrences, tables);
+    }
+
+    @Override
+    public BitSet possibleShapes(int count) {
+      if (column.place() != Place.SPAN) {
+        return CompiledPredicate.super.possibleShapes(count);
+      }
+      BitSet layouts = new BitSet();
+      for (int layout = 0; layout < occurrences.size(); layout++) {
+        layouts.set(layout, occurrences.get(layout) > 0);
+      }
+      return shapesWith(tables.layoutOfShape(), layouts);
     }
 
     @Override
@@ -341,7 +362,7 @@ interface CompiledPredicate {
       for (int row = 0; row < block.rows(); row++) {
         long parts = isSpan ? 1 : block.shape(row).has(trait) ? counts[nextCount++] : 0;
         for (; parts > 0; parts--) {
-          int layout = isSpan ? block.shape(row).layout() : (int) shapes[nextShape++];
+          int layout = isSpan ? block.layouts()[row] : (int) shapes[nextShape++];
           for (int left = occurrences.get(layout); left > 0; left--) {
             if (values.test(nextValue++)) {
               rows.set(row);

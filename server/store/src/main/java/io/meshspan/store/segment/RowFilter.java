@@ -10,7 +10,8 @@ final class RowFilter {
   private final Segment segment;
   private final TimeRange range;
   private final CompiledPredicate predicate;
-  private final boolean matchesNothing;
+  private final SegmentTables tables;
+  private final BitSet possibleShapes;
   private final CompiledPredicate inRange;
 
   RowFilter(
@@ -29,26 +30,27 @@ final class RowFilter {
             .matchingShapes(shapes)
             .<CompiledPredicate>map(all -> new CompiledPredicate.ShapePredicate(all, shapes))
             .orElse(compiled);
-    this.matchesNothing = this.predicate.matchesNothing();
+    this.tables = tables;
+    this.possibleShapes = this.predicate.possibleShapes(shapes);
     this.inRange = CompiledPredicate.of(new SpanPredicate.OnStart(range), tables, completeTraces);
   }
 
   /** Whether a block may have matching rows, without reading it. */
   boolean mayMatch(int block) {
-    return !matchesNothing
+    BitSet known = tables.shapesOfBlocks().get(block);
+    return (known == null ? !possibleShapes.isEmpty() : known.intersects(possibleShapes))
         && segment.index().entries().get(block).bounds().overlaps(range)
         && predicate.mayMatch(segment.textFilter(block));
   }
 
   /** See {@link CompiledPredicate#matchingShapes}. */
   Optional<BitSet> matchingShapes() {
-    return predicate.matchingShapes(segment.tables().shapes().size());
+    return predicate.matchingShapes(tables.shapes().size());
   }
 
   /** The shapes that a matching row can have; empty if it can have any. */
   Optional<BitSet> possibleShapes() {
-    int count = segment.tables().shapes().size();
-    return Optional.of(predicate.possibleShapes(count)).filter(some -> some.cardinality() < count);
+    return Optional.of(possibleShapes).filter(some -> some.cardinality() < tables.shapes().size());
   }
 
   BitSet rows(Block block) {

@@ -7,11 +7,14 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The dictionaries that all blocks of a segment share: strings, columns and shapes. {@link
@@ -20,7 +23,12 @@ import java.util.Objects;
  * @param layouts the distinct lists of columns that the shapes have
  * @param eventShapes the shapes of events and links
  * @param widestShape the maximum number of attributes of a span, event or link
+ * @param resourceOfShape and {@code layoutOfShape} repeat those numbers of the shapes, whose
+ *     objects would each be a cache miss in a scan
+ * @param shapesOfBlocks the shapes that occur in each block whose shapes were decoded before. Scans
+ *     skip blocks by them; readers must not change a set.
  */
+@SuppressWarnings("ArrayRecordComponent") // never compared
 record SegmentTables(
     List<String> strings,
     List<Column> columns,
@@ -29,22 +37,19 @@ record SegmentTables(
     List<SpanShape> shapes,
     List<List<Integer>> layouts,
     List<EventShape> eventShapes,
-    int widestShape)
+    int widestShape,
+    int[] resourceOfShape,
+    int[] layoutOfShape,
+    Map<Integer, BitSet> shapesOfBlocks)
     implements StringToNumberCorrelation.Shapes {
 
   static SegmentTables read(ByteBuffer section, long heapBytes, DeflateCodec codec) {
     ByteReader in = new ByteReader(section);
-    // Most queries need the names and keys, and few of the values.
-    List<String> strings = texts(in, heapBytes, codec);
-    List<Column> columns = new ArrayList<>();
+    List<String> table = texts(in, heapBytes, codec);
     int columnCount = in.count();
-    for (int i = 0; i < columnCount; i++) {
-      columns.add(
-          new Column(
-              EnumCodes.PLACES.get((int) in.varint()),
-              strings.get((int) in.varint()),
-              EnumCodes.TYPES.get((int) in.varint())));
-    }
+    int[][] columnCodes = new int[columnCount][];
+    Arrays.setAll(
+        columnCodes, any -> new int[] {(int) in.varint(), (int) in.varint(), (int) in.varint()});
     List<Resource> resources = new ArrayList<>();
     for (String each : texts(in, heapBytes, codec)) {
       resources.add(new Resource(parseMap(each).entries()));
@@ -59,6 +64,15 @@ record SegmentTables(
     int rawLength = Math.toIntExact(in.varint());
     ByteBuffer deflated = in.view(in.varint());
     ByteReader shapeBytes = new ByteReader(ByteBuffer.wrap(codec.inflate(deflated, rawLength)));
+    List<String> strings = in.atEnd() ? table : withNames(table, in, codec);
+    List<Column> columns = new ArrayList<>();
+    for (int[] codes : columnCodes) {
+      columns.add(
+          new Column(
+              EnumCodes.PLACES.get(codes[0]),
+              strings.get(codes[1]),
+              EnumCodes.TYPES.get(codes[2])));
+    }
     List<SpanShape> shapes = new ArrayList<>();
     // Layouts are deduplicated: even 100,000 shapes have only a few.
     Map<List<Integer>, Integer> layoutNumbers = new HashMap<>();
@@ -95,7 +109,17 @@ record SegmentTables(
       widest = Math.max(widest, shape.columns().size());
     }
     return new SegmentTables(
-        strings, columns, resources, scopes, shapes, layouts, eventShapes, widest);
+        strings,
+        columns,
+        resources,
+        scopes,
+        shapes,
+        layouts,
+        eventShapes,
+        widest,
+        shapes.stream().mapToInt(SpanShape::resourceNumber).toArray(),
+        shapes.stream().mapToInt(SpanShape::layout).toArray(),
+        new ConcurrentHashMap<>());
   }
 
   @Override
@@ -105,13 +129,26 @@ record SegmentTables(
 
   @Override
   public int resourceOf(int shape) {
-    return shapes.get(shape).resourceNumber();
+    return resourceOfShape[shape];
   }
 
   // Bounds the count by the recorded heap usage, since a string may compress to less than a byte. A
   // dictionary entry counts at least 64 bytes and has up to three strings.
   private static List<String> texts(ByteReader in, long heapBytes, DeflateCodec codec) {
     return StringTable.readLazily(in, in.upTo(heapBytes / 16), codec);
+  }
+
+  /** Takes names and keys from their copy. Most queries need these, and few of the values. */
+  private static List<String> withNames(List<String> table, ByteReader in, DeflateCodec codec) {
+    long[] numbers = IntegerColumn.read(in, in.upTo(table.size()), codec);
+    List<String> names = StringTable.read(in, numbers.length, codec);
+    return new LazyList<>(
+        table.size(),
+        StringTable::isShort,
+        number -> {
+          int index = Arrays.binarySearch(numbers, number);
+          return index < 0 ? table.get(number) : names.get(index);
+        });
   }
 
   static AttributeValue.MapValue parseMap(String text) {

@@ -15,6 +15,7 @@ import io.meshspan.store.model.SpanFragment;
 import io.meshspan.store.model.SpanHeapUsage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +28,19 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   /** The table is written and read in one piece, so it must stay near the size of a block. */
   private static final long MAX_SHARED_HEAP_BYTES = 2 * SegmentWriter.MAX_BLOCK_HEAP_BYTES;
 
+  /** Smaller tables inflate within about a millisecond, and need no copy of their names. */
+  private static final long MIN_CHARACTERS_TO_COPY_NAMES = 256 << 10;
+
+  /** The names are copied only if they are at most this part of the table. */
+  private static final int MIN_TABLE_TO_NAMES_RATIO = 16;
+
   private static final int CANDIDATE_BITS = 16;
   private static final int MAX_CANDIDATE_CHARACTERS = 1 << 22;
 
   private final Dictionary<String> strings = new Dictionary<>(String::length);
+
+  /** The strings that are not only values: keys, and names of spans, events and services. */
+  private final BitSet names = new BitSet();
 
   // Most values never recur, so only their hashes are kept. A collision costs only bytes.
   private final int[] candidateHashes = new int[1 << CANDIDATE_BITS];
@@ -57,14 +67,17 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
         + eventShapes.heapBytes();
   }
 
+  /** Returns the index of a name or key in the shared string table. */
   int string(String text) {
-    return strings.number(text);
+    int number = strings.number(text);
+    names.set(number);
+    return number;
   }
 
   /** Returns the value's index in the shared string table plus one, or 0 if it is stored inline. */
   int sharedValue(String text) {
     if (strings.has(text)) {
-      return string(text) + 1;
+      return strings.number(text) + 1;
     }
     if (strings.heapBytes() > MAX_SHARED_HEAP_BYTES) {
       return 0;
@@ -78,7 +91,7 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
     candidateHashes[slot] = text.hashCode();
     blockCounts[slot] = (byte) (blocks % MIN_BLOCKS_TO_SHARE);
     candidateCharacters += blocks == 1 ? text.length() : 0;
-    return blocks < MIN_BLOCKS_TO_SHARE ? 0 : string(text) + 1;
+    return blocks < MIN_BLOCKS_TO_SHARE ? 0 : strings.number(text) + 1;
   }
 
   Column column(int number) {
@@ -202,7 +215,23 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
     out.varint(raw.length);
     out.varint(deflated.length);
     out.raw(deflated, 0, deflated.length);
+    copyNames(codec, out);
     return out.toBytes();
+  }
+
+  /** Lets a query that needs no values, such as that of an overview, leave them deflated. */
+  private void copyNames(DeflateCodec codec, ByteWriter out) {
+    List<String> texts = names.stream().mapToObj(strings::get).toList();
+    long least = MIN_TABLE_TO_NAMES_RATIO * characters(texts);
+    if (characters(strings.inOrder()) >= Math.max(least, MIN_CHARACTERS_TO_COPY_NAMES)) {
+      out.varint(texts.size());
+      IntegerColumn.write(names.stream().asLongStream().toArray(), texts.size(), codec, out);
+      StringTable.write(texts, codec, out);
+    }
+  }
+
+  private static long characters(List<String> texts) {
+    return texts.stream().mapToLong(String::length).sum();
   }
 
   private static String encodeMap(List<Attribute> attributes) {

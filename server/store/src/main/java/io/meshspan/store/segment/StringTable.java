@@ -2,11 +2,11 @@ package io.meshspan.store.segment;
 
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 
 /**
  * Encodes a list of strings as a common prefix and suffixes. The suffixes are packed hex digits,
@@ -102,20 +102,22 @@ final class StringTable {
           count, StringTable::isShort, i -> prefix.concat(hex(digits, offsets[i], offsets[i + 1])));
     }
     int size = Math.toIntExact(in.varint());
-    byte[] bytes;
+    IntFunction<byte[]> bytesUpTo;
     if (encoding == DEFLATED) {
-      ByteBuffer deflated = in.view(in.varint());
-      bytes = codec.inflate(deflated, size);
+      bytesUpTo = new DeflatedBytes(in.view(in.varint()), size, codec)::upTo;
     } else if (encoding == PLAIN) {
-      bytes = in.raw(size);
+      byte[] plain = in.raw(size);
+      bytesUpTo = end -> plain;
     } else {
       throw new IllegalArgumentException("unknown form of strings " + encoding);
     }
     return new LazyList<>(
-        count, StringTable::isShort, i -> prefix.concat(text(bytes, offsets[i], offsets[i + 1])));
+        count,
+        StringTable::isShort,
+        i -> prefix.concat(text(bytesUpTo.apply(offsets[i + 1]), offsets[i], offsets[i + 1])));
   }
 
-  private static boolean isShort(String text) {
+  static boolean isShort(String text) {
     return text.length() <= MAX_CACHED_LENGTH;
   }
 

@@ -112,6 +112,7 @@
  *            columns: count:varint (place:varint key:varint type:varint)*
  *            resources: count:varint strings (each a map); scopes: 3 * count:varint strings (name, version, map)
  *            rawLength:varint length:varint raw Deflate of: shapes eventShapes
+ *            names, which may be absent: count:varint integers (ascending numbers of strings) strings (a copy of those)
  * shapes  := count:varint (size:varint (number:zigzag)[size])*
  *            numbers: name kind status resource scope flags traits column*
  *            traits: 1 parent, 2 status message, 4 trace state, 8 dropped counts, 16 events, 32 links, 64 merged;

@@ -119,6 +119,40 @@ final class MatchingBlocksTest {
   }
 
   @Test
+  void blocksWhoseShapesAreKnownAreReadOnlyIfOneMayMatch() throws IOException {
+    Segment segment = open(file, false);
+    RowFilter rare =
+        new RowFilter(
+            segment,
+            segment.tables(),
+            TimeRange.ALWAYS,
+            RARE,
+            CompiledPredicate.CompleteTraces.NONE);
+    assertThat(IntStream.range(0, 70).filter(rare::mayMatch)).hasSize(70);
+
+    var unused = ShapeCounts.of(segment, 1_000);
+
+    assertThat(IntStream.range(0, 70).filter(rare::mayMatch).mapToObj(block -> block + 1L))
+        .isEqualTo(RARE_TRACES);
+    assertFinds(segment, RARE, RARE_TRACES);
+  }
+
+  @Test
+  void onlyShapesWithAnAttributeMayMatchItsValue() throws IOException {
+    SegmentTables tables = open(file, false).tables();
+    CompiledPredicate tagged =
+        CompiledPredicate.of(
+            SpanPredicate.OnAttribute.ofText("number", "n1"),
+            tables,
+            CompiledPredicate.CompleteTraces.NONE);
+
+    assertThat(
+            tagged.possibleShapes(tables.shapes().size()).stream().mapToObj(tables.shapes()::get))
+        .hasSize(2)
+        .noneMatch(shape -> shape.has(SpanShape.HAS_PARENT));
+  }
+
+  @Test
   void anObserverCanStopAScanThatHasReadAhead() throws IOException {
     List<Long> observed = new ArrayList<>();
 
