@@ -12,6 +12,7 @@ import io.meshspan.bench.cassandra.CassandraBench;
 import io.meshspan.bench.changes.ChangePrompts;
 import io.meshspan.bench.faults.FaultBench;
 import io.meshspan.bench.kafka.KafkaBench;
+import io.meshspan.bench.requests.PetClinicBench;
 import io.meshspan.bench.requests.RequestBench;
 import io.meshspan.bench.spans.SlowSpanBench;
 import io.meshspan.bench.spans.SpanBench;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
       FootprintBench.class,
       HaltBench.class,
       KafkaBench.class,
+      PetClinicBench.class,
       RequestBench.class,
       ScaleBench.class,
       SizingBench.class,

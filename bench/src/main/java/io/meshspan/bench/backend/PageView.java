@@ -35,6 +35,15 @@ final class PageView {
                 "consumers" + last(90, range))));
   }
 
+  /** What the overview loads once its nodes have arrived, as in services.js and marked-map.js. */
+  static List<Part> serviceMap(TimeRange range) {
+    String all = during(range);
+    return List.of(
+        new Part(
+            List.of("status"),
+            List.of("service-map" + all + "&trends=true", "findings" + all, "topics" + all)));
+  }
+
   /** As in panel-page.js and lag-panels.js. */
   static List<Part> consumers(TimeRange range) {
     String all = during(range);

@@ -115,6 +115,12 @@ public final class SizingBench implements Callable<Integer> {
     time(PageView::consumers, "Consumers, the filled range", "none", () -> stored);
     time(PageView::overview, "overview, from the start until now", "300", present);
     time(PageView::consumers, "Consumers, from the start until now", "300", present);
+    time(
+        PageView::serviceMap,
+        "the overview's services, the last 15 minutes",
+        "none",
+        () -> quarter);
+    time(PageView::serviceMap, "the overview's services, the filled range", "none", () -> stored);
   }
 
   private void time(

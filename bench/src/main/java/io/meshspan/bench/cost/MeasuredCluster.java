@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A cluster in a temporary folder, with JVM options that make its nodes comparable. */
 public final class MeasuredCluster<C extends Cluster> implements AutoCloseable {
-  private static final List<String> JVM_OPTIONS =
+  public static final List<String> JVM_OPTIONS =
       List.of(
           // so that resident memory does not depend on how far the heap has grown
           "-Xms512m",

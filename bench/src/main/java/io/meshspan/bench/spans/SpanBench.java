@@ -49,6 +49,10 @@ public final class SpanBench implements Callable<Integer> {
               typed(Sdk.OURS_WITH_THEIR_ENGINE, 1),
               THEIRS),
           new Row(
+              "recorded and encoded as OTLP, with OpenTelemetry's span engine",
+              typed(Sdk.OURS_WITH_THEIR_ENGINE_ENCODING, 1),
+              raw(Sdk.THEIRS_ENCODING, 1)),
+          new Row(
               "typed API on OpenTelemetry's SDK, not sampled",
               new Case("typed", Sdk.THEIRS_NOT_SAMPLED, 1),
               THEIRS_NOT_SAMPLED),

@@ -28,6 +28,9 @@ public class SpanBenchmarks {
   /** Meshspan's queue reserves its last quarter for important spans. */
   private static final int MAX_WAITING_SPANS = Subject.QUEUE_SIZE / 2;
 
+  private static final Map<String, String> THEIR_ENGINE =
+      Map.of("meshspan.span.engine", "opentelemetry");
+
   /** What records the spans: {@code MeshspanSdk} is ours, and OpenTelemetry's SDK theirs. */
   public enum Sdk {
     OFF,
@@ -38,6 +41,7 @@ public class SpanBenchmarks {
     OURS_ENCODING,
     /** The default of the agent extension. */
     OURS_WITH_THEIR_ENGINE,
+    OURS_WITH_THEIR_ENGINE_ENCODING,
     THEIRS,
     THEIRS_NOT_SAMPLED,
     THEIRS_ENCODING,
@@ -78,8 +82,9 @@ public class SpanBenchmarks {
               Subject.meshspan(
                   Mode.DISCARD, Map.of("otel.traces.sampler", "parentbased_always_off"));
           case OURS_ENCODING -> Subject.meshspan(Mode.ENCODE_WITH_MESHSPAN, Map.of());
-          case OURS_WITH_THEIR_ENGINE ->
-              Subject.meshspan(Mode.DISCARD, Map.of("meshspan.span.engine", "opentelemetry"));
+          case OURS_WITH_THEIR_ENGINE -> Subject.meshspan(Mode.DISCARD, THEIR_ENGINE);
+          case OURS_WITH_THEIR_ENGINE_ENCODING ->
+              Subject.meshspan(Mode.ENCODE_WITH_MESHSPAN, THEIR_ENGINE);
           case THEIRS -> theirs(Mode.DISCARD, Sampler.alwaysOn());
           case THEIRS_NOT_SAMPLED -> theirs(Mode.DISCARD, Sampler.alwaysOff());
           case THEIRS_ENCODING -> theirs(Mode.ENCODE_WITH_OPENTELEMETRY, Sampler.alwaysOn());
