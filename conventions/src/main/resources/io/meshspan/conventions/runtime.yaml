@@ -2,7 +2,7 @@
 groups:
   - id: registry.runtime
     type: attribute_group
-    display_name: Runtime evidence
+    display_name: JVM diagnostics
     stability: development
     brief: The logs, threads, resources, counters, settings and exit of any process.
     attributes:

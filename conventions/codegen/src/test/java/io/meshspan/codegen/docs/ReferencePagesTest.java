@@ -32,6 +32,7 @@ class ReferencePagesTest {
     "limits.md",
     "metrics.md",
     "profile-format.md",
+    "sdk.md",
     "sampling.md",
     "settings.md",
     "tempo-api.md"

@@ -85,7 +85,7 @@ public final class Catalogue {
                   Settings.REDACTION_KEY,
                   Settings.REDACTION_KEY_FILE)),
           new Topic(
-              "Evidence from the Java agent",
+              "JVM diagnostics of the Java agent",
               List.of(
                   Settings.EVIDENCE_LOGS,
                   Settings.EVIDENCE_THREADS,
