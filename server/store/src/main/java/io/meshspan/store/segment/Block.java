@@ -19,6 +19,9 @@ final class Block {
   private static final long[] NO_NUMBERS = {};
   private static final int MAX_VALUES = 1 << 26;
 
+  /** Limits a block's entry in {@link SegmentTables#shapesOfBlocks} to 4 KiB. */
+  private static final int MAX_REMEMBERED_SHAPES = 1 << 15;
+
   private final BlockIndex.Entry entry;
   private final ByteBuffer bytes;
   private final SegmentTables tables;
@@ -137,7 +140,7 @@ final class Block {
     }
     if (numbersById[section] == null) {
       numbersById[section] = decoded(section);
-      if (section == Section.SHAPES) {
+      if (section == Section.SHAPES && tables.shapes().size() <= MAX_REMEMBERED_SHAPES) {
         tables.shapesOfBlocks().computeIfAbsent(entry.number(), any -> distinctShapes());
       }
     }

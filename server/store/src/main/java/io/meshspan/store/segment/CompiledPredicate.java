@@ -120,10 +120,13 @@ interface CompiledPredicate {
         shapesWith(tables.resourceOfShape(), accepted), tables.shapes().size());
   }
 
-  /** The shapes whose resource or layout, as the array has it for each, is accepted. */
+  /** The shapes for which {@code numbers[shape]} is accepted. */
   private static BitSet shapesWith(int[] numbers, BitSet accepted) {
-    long[] shapes = new long[accepted.isEmpty() ? 0 : numbers.length / Long.SIZE + 1];
-    for (int shape = 0; shape < numbers.length && shapes.length > 0; shape++) {
+    if (accepted.isEmpty()) {
+      return new BitSet();
+    }
+    long[] shapes = new long[numbers.length / Long.SIZE + 1];
+    for (int shape = 0; shape < numbers.length; shape++) {
       shapes[shape >>> 6] |= (accepted.get(numbers[shape]) ? 1L : 0) << shape;
     }
     return BitSet.valueOf(shapes);

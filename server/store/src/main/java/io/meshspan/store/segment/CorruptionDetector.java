@@ -73,6 +73,8 @@ final class CorruptionDetector {
 
   private boolean markInvalidBlocks() {
     SegmentTables tables = segment.tables();
+    // Shared strings are inflated on demand. If they are invalid, no block is to blame.
+    var unused = shared("tables", () -> tables.strings().stream().mapToLong(String::length).sum());
     for (BlockIndex.Entry entry : segment.index().entries()) {
       try {
         segment.block(entry.number(), tables).ifPresent(this::decode);

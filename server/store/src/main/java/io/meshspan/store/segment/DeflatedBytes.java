@@ -29,8 +29,9 @@ final class DeflatedBytes {
 
   private synchronized byte[] inflate(int end) {
     if (end > inflated.length) {
-      long length = inflated.length == 0 ? Math.min(size, (long) end + READ_AHEAD) : size;
-      inflated = codec.inflate(deflated.duplicate(), (int) length);
+      // Near the end, stopping early saves little, and a later read would repeat nearly all.
+      boolean isPartial = inflated.length == 0 && end < size - size / 4 - READ_AHEAD;
+      inflated = codec.inflate(deflated.duplicate(), isPartial ? end + READ_AHEAD : size);
     }
     return inflated;
   }

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param layouts the distinct lists of columns that the shapes have
  * @param eventShapes the shapes of events and links
  * @param widestShape the maximum number of attributes of a span, event or link
- * @param resourceOfShape and {@code layoutOfShape} repeat those numbers of the shapes, whose
- *     objects would each be a cache miss in a scan
+ * @param resourceOfShape each shape's resource number; its object would be a cache miss in a scan
+ * @param layoutOfShape each shape's layout, for the same reason
  * @param shapesOfBlocks the shapes that occur in each block whose shapes were decoded before. Scans
  *     skip blocks by them; readers must not change a set.
  */

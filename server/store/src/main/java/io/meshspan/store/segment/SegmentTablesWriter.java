@@ -31,7 +31,7 @@ final class SegmentTablesWriter implements StringToNumberCorrelation.Shapes {
   /** Smaller tables inflate within about a millisecond, and need no copy of their names. */
   private static final long MIN_CHARACTERS_TO_COPY_NAMES = 256 << 10;
 
-  /** The names are copied only if they are at most this part of the table. */
+  /** The names are copied only if the table is at least this many times as large. */
   private static final int MIN_TABLE_TO_NAMES_RATIO = 16;
 
   private static final int CANDIDATE_BITS = 16;

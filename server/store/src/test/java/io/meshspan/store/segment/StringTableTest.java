@@ -1,12 +1,16 @@
 package io.meshspan.store.segment;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.bytes.ByteWriter;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -15,8 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads of strings inflate little. Zeros in the deflated bytes show which ones are not read. */
+/** Strings are inflated on demand. */
 final class StringTableTest {
+  /** Makes a deflated stream invalid (RFC 1951, 3.2.3). */
+  private static final byte RESERVED_BLOCK_TYPE = 7;
+
   private final DeflateCodec codec = new DeflateCodec();
 
   @AfterEach
@@ -52,34 +59,64 @@ final class StringTableTest {
   }
 
   @Test
-  void aStringNeedsNoBytesFarBehindIt() {
-    List<String> urls = urls(1_000);
-    byte[] bytes = write(urls);
-    Arrays.fill(bytes, bytes.length / 2, bytes.length, (byte) 0);
-    List<String> read = read(bytes, urls.size());
+  void theFirstReadInflatesLittleMoreThanItNeeds() {
+    byte[] plain = String.join("", urls(1_000)).getBytes(UTF_8);
+    DeflatedBytes bytes =
+        new DeflatedBytes(ByteBuffer.wrap(codec.deflate(plain)), plain.length, codec);
 
-    assertThat(read.subList(100, 105)).isEqualTo(urls.subList(100, 105));
+    assertThat(bytes.upTo(5_000)).hasSizeBetween(5_000, 8_000);
+    assertThat(bytes.upTo(5_100)).hasSizeLessThan(8_000);
+    assertThat(bytes.upTo(9_000)).isEqualTo(plain);
+  }
+
+  /** Each URL is in three blocks, so the segment's table has it. */
+  private static List<List<Span>> tracesWithSharedUrls() {
+    List<String> urls = urls(3 * SegmentWriter.ROWS_PER_BLOCK);
+    return IntStream.range(0, 3 * urls.size())
+        .mapToObj(
+            i ->
+                List.of(
+                    TestSegments.span(i + 1, 1, "shop")
+                        .attributes(List.of(Attribute.of("url", urls.get(i % urls.size()))))
+                        .build()))
+        .toList();
   }
 
   @Test
-  void aSegmentsNamesNeedNoneOfItsManyValues() {
-    SegmentTablesWriter writer = new SegmentTablesWriter();
-    List<String> strings = new ArrayList<>(urls(10_000));
-    for (String url : strings) {
-      while (writer.sharedValue(url) == 0) {
-        // A value is shared from its third block on.
-      }
-    }
-    writer.shape(TestSegments.span(1, 1, "shop").build());
-    strings.add("work");
-    byte[] bytes = writer.write(codec);
-    assertThat(SegmentTables.read(ByteBuffer.wrap(bytes), writer.heapBytes(), codec).strings())
-        .isEqualTo(strings);
+  void aSegmentWithACopyOfItsNamesHasAllItsValues() throws IOException {
+    List<List<Span>> traces = tracesWithSharedUrls();
+    List<List<Span>> read = new ArrayList<>();
 
-    Arrays.fill(bytes, bytes.length / 4, bytes.length / 2, (byte) 0);
+    TestSegments.open(1, TestSegments.write(traces))
+        .oldestFirst()
+        .forEachRemaining(part -> read.add(part.spans().get()));
 
-    assertThat(SegmentTables.read(ByteBuffer.wrap(bytes), writer.heapBytes(), codec).shapes())
-        .extracting(SpanShape::name)
-        .containsExactly("work");
+    assertThat(read).isEqualTo(traces);
+  }
+
+  @Test
+  void namesNeedNoValuesAndInvalidValuesAreNotBlamedOnBlocks() throws IOException {
+    List<List<Span>> traces = tracesWithSharedUrls();
+    byte[] file = TestSegments.write(traces);
+    Segment segment = TestSegments.open(1, file);
+    ByteBuffer tables =
+        SegmentFormat.sections(segment.path(), ByteBuffer.wrap(file))[SegmentFormat.TABLES];
+    ByteReader in = new ByteReader(tables);
+    skipToDeflatedStrings(in);
+    file[tables.arrayOffset() + in.position()] = RESERVED_BLOCK_TYPE;
+
+    assertThat(segment.operations()).extracting(each -> each.operation().name()).contains("work");
+    assertThatThrownBy(() -> segment.oldestFirst().forEachRemaining(part -> {}))
+        .hasMessageContaining("its tables are invalid");
+    assertThat(segment.damagedBlocks()).isEmpty();
+  }
+
+  private void skipToDeflatedStrings(ByteReader tables) {
+    int count = tables.count();
+    tables.int8();
+    tables.raw(tables.varint());
+    IntegerColumn.read(tables, count, codec);
+    tables.varint();
+    tables.varint();
   }
 }
