@@ -2,8 +2,8 @@ package io.meshspan.bench.requests;
 
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
+import io.meshspan.bench.Figures;
 import io.meshspan.bench.cost.MeasuredCluster;
-import io.meshspan.bench.cost.Rounds;
 import io.meshspan.bench.cost.Usage;
 import io.meshspan.bench.process.Http;
 import io.meshspan.bench.process.JavaProcess;
@@ -33,18 +33,16 @@ final class PetClinic implements AutoCloseable {
     arguments.addAll(options);
     arguments.addAll(
         List.of("-jar", jar.toString(), "--server.address=127.0.0.1", "--server.port=" + port));
+    arguments.addAll(List.of("--logging.level.root=warn", "--spring.main.banner-mode=off"));
     ProcessBuilder builder = JavaProcess.builder(arguments);
     builder
         .environment()
         .put("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:" + backend.otlpHttpPort());
-    process =
-        builder
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    process = builder.inheritIO().start();
+    Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
   }
 
-  /** Returns whether the request with this number succeeded. Throws if the process has ended. */
+  /** Returns whether the request with this number succeeded. Throws if the process has exited. */
   boolean request(long number) throws IOException, InterruptedException {
     String page = PAGES.get((int) (number % PAGES.size()));
     String path = page.replace("%d", Long.toString(1 + number / PAGES.size() % OWNERS));
@@ -54,7 +52,7 @@ final class PetClinic implements AutoCloseable {
       if (process.isAlive()) {
         return false;
       }
-      throw new IOException("PetClinic has ended with code " + process.exitValue(), e);
+      throw new IOException("PetClinic exited with code " + process.exitValue(), e);
     }
   }
 
@@ -63,18 +61,17 @@ final class PetClinic implements AutoCloseable {
   }
 
   /** Causes a full collection. */
-  String memory() throws IOException, InterruptedException {
-    long resident = usage().residentBytes();
-    // glibc keeps tens of megabytes that the compilers have freed, by chance more or fewer.
-    var unused = jcmd("System.trim_native_heap");
-    long trimmed = usage().residentBytes();
-    Matcher heap = USED_HEAP.matcher(jcmd("GC.class_histogram"));
-    if (!heap.find()) {
-      throw new IOException("jcmd has printed no class histogram");
+  void addMemoryTo(Figures figures) throws IOException, InterruptedException {
+    figures.put("resident MB, with a fixed heap", usage().residentBytes() / 1e6);
+    try {
+      // glibc keeps tens of megabytes that the compilers have freed; the amount varies.
+      var unused = jcmd("System.trim_native_heap");
+      figures.put("the same after a trim of the native heap", usage().residentBytes() / 1e6);
+      Matcher heap = USED_HEAP.matcher(jcmd("GC.class_histogram"));
+      figures.put("live heap, MB", heap.find() ? Long.parseLong(heap.group(1)) / 1e6 : Double.NaN);
+    } catch (IOException e) {
+      System.err.println(e.getMessage()); // the other figures still hold
     }
-    return Rounds.format(
-        "resident %.0f MB with a fixed heap, %.0f MB after a trim; live heap %.0f MB",
-        resident / 1e6, trimmed / 1e6, Long.parseLong(heap.group(1)) / 1e6);
   }
 
   private String jcmd(String command) throws IOException, InterruptedException {

@@ -1,11 +1,7 @@
 package io.meshspan.bench.requests;
 
-import static io.meshspan.bench.cost.Rounds.format;
-
 import io.meshspan.bench.Arguments;
-import io.meshspan.bench.cost.Flow;
-import io.meshspan.bench.cost.Round;
-import io.meshspan.bench.cost.Rounds;
+import io.meshspan.bench.Figures;
 import io.meshspan.bench.cost.Usage;
 import io.meshspan.bench.process.JavaProcess;
 import io.meshspan.bench.process.Poll;
@@ -32,8 +28,11 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "petclinic")
 public final class PetClinicBench implements Callable<Integer> {
-  private static final Duration WINDOW = Duration.ofSeconds(30);
-  private static final int WINDOWS = 6;
+  /** At the steady rate, the compilers first work off their backlog. */
+  private static final Duration SETTLING = Duration.ofSeconds(30);
+
+  private static final Duration MEASURED = Duration.ofMinutes(2);
+  private static final List<String> NAMES = List.of("extension", "control 1", "control 2");
 
   @Spec private CommandSpec spec;
 
@@ -43,14 +42,13 @@ public final class PetClinicBench implements Callable<Integer> {
   @Option(names = "--rate", defaultValue = "50")
   private int rate;
 
-  @Option(names = "--warm-up", defaultValue = "6m", converter = DurationConverter.class)
+  @Option(names = "--warm-up", defaultValue = "5m", converter = DurationConverter.class)
   private Duration warmUp;
 
-  /** The one with the extension is first. */
+  /** In the order of their names. */
   private final List<PetClinic> instances = new ArrayList<>();
 
   private final Random random = new Random(1);
-  private long sent;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -66,12 +64,8 @@ public final class PetClinicBench implements Callable<Integer> {
         Poll.until("PetClinic answers", () -> instance.request(0));
       }
       load(warmUp, 0);
-      load(WINDOW, TimeUnit.SECONDS.toNanos(1) / rate); // for the compilers' backlog
-      List<Round> windows = new ArrayList<>();
-      while (windows.size() < WINDOWS) {
-        windows.add(measure());
-      }
-      report(windows);
+      load(SETTLING, TimeUnit.SECONDS.toNanos(1) / rate);
+      System.out.printf("%n%s", Figures.table(measure()));
     } finally {
       instances.forEach(PetClinic::close);
     }
@@ -83,53 +77,44 @@ public final class PetClinicBench implements Callable<Integer> {
     List<PetClinic> order = new ArrayList<>(instances);
     long start = System.nanoTime();
     long count = 0;
-    for (; System.nanoTime() - start < time.toNanos(); count++, sent++) {
+    for (; System.nanoTime() - start < time.toNanos(); count++) {
       TimeUnit.NANOSECONDS.sleep(start + count * intervalNanos - System.nanoTime());
       Collections.shuffle(order, random);
       for (PetClinic instance : order) {
-        if (!instance.request(sent)) {
-          throw new IOException("request " + sent + " has failed");
+        if (!instance.request(count)) {
+          throw new IOException("PetClinic has failed a request; see its log above");
         }
       }
     }
     return count;
   }
 
-  private Round measure() throws IOException, InterruptedException {
+  private List<Figures> measure() throws IOException, InterruptedException {
     List<Usage> usage = new ArrayList<>();
+    List<Long> spans = new ArrayList<>();
     for (PetClinic instance : instances) {
       usage.add(instance.usage());
+      spans.add(instance.backend.spansReceived());
     }
-    long spans = instances.get(0).backend.spansReceived();
-    long requests = load(WINDOW, TimeUnit.SECONDS.toNanos(1) / rate);
-    for (int i = 0; i < usage.size(); i++) {
-      usage.set(i, instances.get(i).usage().since(usage.get(i)));
+    double requests = (double) load(MEASURED, TimeUnit.SECONDS.toNanos(1) / rate);
+    List<Figures> all = NAMES.stream().map(Figures::new).toList();
+    for (int i = 0; i < all.size(); i++) {
+      Usage used = instances.get(i).usage().since(usage.get(i));
+      double micros = 1e6 / requests;
+      Figures figures = all.get(i);
+      figures.put("requests a second", requests / (double) MEASURED.toSeconds());
+      figures.put(
+          "spans a request", (instances.get(i).backend.spansReceived() - spans.get(i)) / requests);
+      figures.put("CPU µs a request", micros * used.cpuSeconds());
+      figures.put("of these, request threads", micros * used.seconds(it -> it.startsWith("http-")));
+      figures.put("the JIT compilers", micros * used.compilerSeconds());
+      figures.put(
+          "threads that export, or are Meshspan's",
+          micros * (used.agentSeconds() + used.seconds(it -> it.startsWith("BatchSpanProces"))));
     }
-    double seconds = (double) WINDOW.toSeconds();
-    Flow flow =
-        new Flow(requests / seconds, (instances.get(0).backend.spansReceived() - spans) / seconds);
-    return new Round(usage.get(0), usage.subList(1, 3), seconds, flow, true);
-  }
-
-  private void report(List<Round> windows) throws IOException, InterruptedException {
-    List<String> lines = new ArrayList<>(Rounds.table(windows, "OpenTelemetry's agent alone"));
-    lines.add("Requests a second: " + Rounds.each(windows, "%.0f", Round::rate));
-    lines.add("Spans a second: " + Rounds.each(windows, "%.0f", each -> each.flow().spans()));
-    lines.add(
-        format(
-            "Processor time %.3fx, at most %.2fx: %s",
-            Rounds.meanRatio(windows, Usage::cpuSeconds),
-            Rounds.MAX_CPU_RATIO,
-            Rounds.cpuVerdict(windows, rate, Rounds.MAX_CPU_RATIO)));
-    for (PetClinic instance : instances) {
-      lines.add(
-          format(
-              "%s: %,d spans for %,d requests; %s",
-              instance == instances.get(0) ? "With the extension" : "Control",
-              instance.backend.spansReceived(),
-              sent,
-              instance.memory()));
+    for (int i = 0; i < all.size(); i++) {
+      instances.get(i).addMemoryTo(all.get(i));
     }
-    System.out.println(String.join("\n", lines));
+    return all;
   }
 }
