@@ -45,6 +45,10 @@ public final class PetClinicBench implements Callable<Integer> {
   @Option(names = "--warm-up", defaultValue = "5m", converter = DurationConverter.class)
   private Duration warmUp;
 
+  /** Whether the instance with the extension starts first, second or third. */
+  @Option(names = "--position", defaultValue = "1")
+  private int position;
+
   /** In the order of their names. */
   private final List<PetClinic> instances = new ArrayList<>();
 
@@ -54,12 +58,17 @@ public final class PetClinicBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Arguments.require(spec, Files.isRegularFile(jar), jar + " is not a file; name PetClinic's jar");
     Arguments.require(spec, rate >= 1, "--rate: must be 1 or more, not " + rate);
+    Arguments.require(spec, position >= 1 && position <= 3, "--position: must be 1, 2 or 3");
     Arguments.require(spec, Usage.isSupported(), "this benchmark needs Linux's /proc");
     String agent = JavaProcess.agentOption();
     try {
-      instances.add(new PetClinic(jar, List.of(agent, JavaProcess.AGENT_EXTENSION)));
-      instances.add(new PetClinic(jar, List.of(agent)));
-      instances.add(new PetClinic(jar, List.of(agent)));
+      for (int i = 1; i <= NAMES.size(); i++) {
+        if (i == position) {
+          instances.add(0, new PetClinic(jar, List.of(agent, JavaProcess.AGENT_EXTENSION)));
+        } else {
+          instances.add(new PetClinic(jar, List.of(agent)));
+        }
+      }
       for (PetClinic instance : instances) {
         Poll.until("PetClinic answers", () -> instance.request(0));
       }
@@ -108,9 +117,7 @@ public final class PetClinicBench implements Callable<Integer> {
       figures.put("CPU µs a request", micros * used.cpuSeconds());
       figures.put("of these, request threads", micros * used.seconds(it -> it.startsWith("http-")));
       figures.put("the JIT compilers", micros * used.compilerSeconds());
-      figures.put(
-          "threads that export, or are Meshspan's",
-          micros * (used.agentSeconds() + used.seconds(it -> it.startsWith("BatchSpanProces"))));
+      figures.put("Meshspan's threads", micros * used.seconds(it -> it.startsWith("meshspan")));
     }
     for (int i = 0; i < all.size(); i++) {
       instances.get(i).addMemoryTo(all.get(i));
