@@ -104,7 +104,9 @@ interface CompiledPredicate {
       return block ->
           rows(block.numbers(Section.DURATIONS), nanos -> duration.accepts(Math.max(0, nanos)));
     } else if (test instanceof SpanPredicate.OnText text) {
-      return new TextFieldPredicate(text.field(), text.text(), tables);
+      return text.text().isEmpty()
+          ? new AnyOf(List.of())
+          : new TextFieldPredicate(text.field(), text.text(), tables);
     } else if (test instanceof SpanPredicate.OnStart start) {
       return block -> rows(block.starts(), start.range()::contains);
     }

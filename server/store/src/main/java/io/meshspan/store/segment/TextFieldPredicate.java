@@ -7,11 +7,6 @@ import java.util.BitSet;
 record TextFieldPredicate(TextField field, String text, SegmentTables tables)
     implements CompiledPredicate {
   @Override
-  public boolean matchesNothing() {
-    return text.isEmpty();
-  }
-
-  @Override
   public BitSet rows(Block block) {
     return switch (field) {
       case STATUS_MESSAGE ->

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;
+import io.meshspan.store.TextField;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.bytes.ByteReader;
 import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -135,6 +137,14 @@ final class MatchingBlocksTest {
     assertThat(IntStream.range(0, 70).filter(rare::mayMatch).mapToObj(block -> block + 1L))
         .isEqualTo(RARE_TRACES);
     assertFinds(segment, RARE, RARE_TRACES);
+  }
+
+  @Test
+  void anEmptyTextDoesNotMatchAnEventWithoutAName() throws IOException {
+    Span span = span(1, 1, "shop").events(List.of(new Event("", 0, List.of(), 0))).build();
+    Segment segment = open(TestSegments.write(List.of(List.of(span))), false);
+
+    assertFinds(segment, new SpanPredicate.OnText(TextField.EVENT_NAME, ""), List.of());
   }
 
   @Test

@@ -83,7 +83,7 @@ final class StringTableTest {
   }
 
   @Test
-  void aSegmentWithACopyOfItsNamesHasAllItsValues() throws IOException {
+  void aSegmentWithALargeDictionaryHasAllItsValues() throws IOException {
     List<List<Span>> traces = tracesWithSharedUrls();
     List<List<Span>> read = new ArrayList<>();
 
