@@ -34,6 +34,16 @@ public final class PetClinicBench implements Callable<Integer> {
   private static final Duration MEASURED = Duration.ofMinutes(2);
   private static final List<String> NAMES = List.of("extension", "control 1", "control 2");
 
+  /**
+   * Spring Boot throws an exception for each nested jar that lacks a resource. In some JVMs, C2
+   * does not inline that throw into its catch, and requests take a sixth longer.
+   */
+  private static final List<String> FORCED_INLINING =
+      List.of(
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=inline,*.JarUrlConnection::getInputStream",
+          "-XX:CompileCommand=inline,*.JarUrlConnection::throwFileNotFound");
+
   @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "JAR")
@@ -45,9 +55,8 @@ public final class PetClinicBench implements Callable<Integer> {
   @Option(names = "--warm-up", defaultValue = "5m", converter = DurationConverter.class)
   private Duration warmUp;
 
-  /** Whether the instance with the extension starts first, second or third. */
-  @Option(names = "--position", defaultValue = "1")
-  private int position;
+  @Option(names = "--no-forced-inlining")
+  private boolean leavesInliningToJit;
 
   /** In the order of their names. */
   private final List<PetClinic> instances = new ArrayList<>();
@@ -58,16 +67,14 @@ public final class PetClinicBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Arguments.require(spec, Files.isRegularFile(jar), jar + " is not a file; name PetClinic's jar");
     Arguments.require(spec, rate >= 1, "--rate: must be 1 or more, not " + rate);
-    Arguments.require(spec, position >= 1 && position <= 3, "--position: must be 1, 2 or 3");
     Arguments.require(spec, Usage.isSupported(), "this benchmark needs Linux's /proc");
-    String agent = JavaProcess.agentOption();
+    List<String> control = new ArrayList<>(leavesInliningToJit ? List.of() : FORCED_INLINING);
+    control.add(JavaProcess.agentOption());
+    List<String> extended = new ArrayList<>(control);
+    extended.add(JavaProcess.AGENT_EXTENSION);
     try {
-      for (int i = 1; i <= NAMES.size(); i++) {
-        if (i == position) {
-          instances.add(0, new PetClinic(jar, List.of(agent, JavaProcess.AGENT_EXTENSION)));
-        } else {
-          instances.add(new PetClinic(jar, List.of(agent)));
-        }
+      for (List<String> options : List.of(extended, control, control)) {
+        instances.add(new PetClinic(jar, options));
       }
       for (PetClinic instance : instances) {
         Poll.until("PetClinic answers", () -> instance.request(0));
