@@ -36,7 +36,7 @@ public final class PetClinicBench implements Callable<Integer> {
 
   /**
    * Spring Boot throws an exception for each nested jar that lacks a resource. In some JVMs, C2
-   * does not inline that throw into its catch, and requests take a sixth longer.
+   * does not inline the throwing method into the catching one, and requests take a sixth longer.
    */
   private static final List<String> FORCED_INLINING =
       List.of(
