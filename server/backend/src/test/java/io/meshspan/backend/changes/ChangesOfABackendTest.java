@@ -12,6 +12,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -97,7 +99,12 @@ final class ChangesOfABackendTest {
 
   @Test
   void aYoungStoreIsComparedWithItsBeginning() {
-    assertThat(client.get(ROUTE + "format=text&timeZone=Asia/Tokyo").body()).contains("JST", LINE);
+    // The zone's name depends on the JDK's locale data, so this checks the time itself.
+    String onset =
+        DateTimeFormatter.ofPattern("HH:mm:ss")
+            .format(Instant.ofEpochSecond(now - 60).atOffset(ZoneOffset.ofHours(9)));
+
+    assertThat(client.get(ROUTE + "format=text&timeZone=Asia/Tokyo").body()).contains(onset, LINE);
   }
 
   @Test
