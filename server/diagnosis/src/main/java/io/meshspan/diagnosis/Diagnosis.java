@@ -53,6 +53,9 @@ public final class Diagnosis {
   private final SettingsSource source;
   private DiagnosisSettings settings;
 
+  /** They may be of ignored services, whose findings end only if the rules see them go. */
+  private boolean hasRestoredSenders;
+
   public Diagnosis(FindingKinds kinds, SettingsSource source) {
     this(kinds, source, new BlindSpots());
   }
@@ -74,7 +77,7 @@ public final class Diagnosis {
   /** Restores the findings of an earlier run of the backend. Call it before any other method. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     log.restore(stored, savedAt, now);
-    log.open().toList().forEach(open -> rules.restore(open.report(), now));
+    rules.restore(log.open().map(Finding::report).toList(), now);
   }
 
   /**
@@ -85,7 +88,7 @@ public final class Diagnosis {
    */
   public void adopt(List<Finding> published, long evaluatedAt, long now) {
     log.adopt(published, evaluatedAt, now);
-    log.open().toList().forEach(open -> rules.restore(open.report(), now));
+    rules.restore(log.open().map(Finding::report).toList(), now);
   }
 
   /**
@@ -111,7 +114,8 @@ public final class Diagnosis {
   }
 
   void restoreSenders(JsonNode senders, long now) {
-    nodes.expected().restore(senders.required("services"), settings::ignoresService, now);
+    nodes.expected().restore(senders.required("services"), now);
+    hasRestoredSenders = true;
     rules.watchers().restore(senders.required("watchers"), now);
   }
 
@@ -188,7 +192,10 @@ public final class Diagnosis {
       settings = current;
       nodes.apply(current);
       rules.apply(current);
+    } else if (hasRestoredSenders) {
+      nodes.apply(settings);
     }
+    hasRestoredSenders = false;
     if (nodes.nodesInGracePeriod() > 0) {
       log.suspendExpiry(now);
     }
@@ -201,7 +208,7 @@ public final class Diagnosis {
    * Returns false if the name is unknown.
    */
   public boolean forget(MeshId mesh, String node) {
-    boolean isWatcher = node.equals(Subject.Whole.MESH.text()) && rules.watchers().forget(mesh);
+    boolean isWatcher = node.equals(Subject.Whole.MESH.text()) && rules.forgetWatcher(mesh);
     return nodes.forget(mesh, node) || isWatcher;
   }
 

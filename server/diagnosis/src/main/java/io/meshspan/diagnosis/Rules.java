@@ -278,9 +278,15 @@ final class Rules {
     own.apply(Stream.concat(undeclared.stream(), settings.rules().ownKinds().stream()).toList());
   }
 
-  /** Restores a finding that was open in an earlier run, or in another backend. */
-  public void restore(FindingReport open, long now) {
-    rules.forEach(rule -> rule.restore(open, now), now);
+  /**
+   * Restores the findings that were open in an earlier run, or in another backend. A rule ends only
+   * what it has reported, so the rules run before a span or an operator can end a fault.
+   */
+  public void restore(List<FindingReport> open, long now) {
+    open.forEach(each -> rules.forEach(rule -> rule.restore(each, now), now));
+    if (!open.isEmpty()) {
+      evaluate(now);
+    }
   }
 
   /** Processes spans that arrive at {@code now}. */
@@ -443,6 +449,10 @@ final class Rules {
 
   public WatcherStatuses watchers() {
     return watchers.statuses();
+  }
+
+  boolean forgetWatcher(MeshId mesh) {
+    return watchers.forget(mesh);
   }
 
   /** The blind spots that have a sentence of their own. */

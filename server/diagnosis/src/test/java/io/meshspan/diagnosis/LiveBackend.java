@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.model.Span;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,11 +45,15 @@ final class LiveBackend {
    * Stops now, and starts again at a later time with what its files have. Spans between are lost.
    */
   LiveBackend restartAt(double start, Path data) {
+    return restartAt(start, data, DiagnosisSettings.DEFAULTS);
+  }
+
+  LiveBackend restartAt(double start, Path data, DiagnosisSettings settings) {
     SendersFile senders = new SendersFile(data.resolve("senders.json"));
     FindingsFile findings = new FindingsFile(data.resolve("findings.json"));
     senders.write(diagnosis.senders(Scene.nanos(time)));
     findings.write(diagnosis.findings(), Scene.nanos(time));
-    diagnosis = Arrivals.newDiagnosis();
+    diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
     senders.readInto(diagnosis, Scene.nanos(start));
     diagnosis.restore(
         findings.read().orElseThrow().findings(), Scene.nanos(time), Scene.nanos(start));

@@ -177,6 +177,55 @@ final class NoDataTest {
   }
 
   @Test
+  void forgettingAClusterRightAfterARestartClosesItsAlertAtOnce() {
+    runCluster(0, 100);
+
+    assertThat(backend().runUntil(200).restartAt(210, data).forget("store").states())
+        .containsExactly("no-data store ended, no data");
+  }
+
+  @Test
+  void forgettingAServerRightAfterARestartClosesItsAlertAtOnce() {
+    IntStream.range(0, 3).forEach(i -> runServer("cache c" + i, 0, i == 0 ? 50 : 600));
+
+    assertThat(backend().runUntil(120).restartAt(130, data).forget("cache c0").states())
+        .containsExactly("silent cache c0 ended, no data");
+  }
+
+  @Test
+  void forgettingAMemberAfterARestartClosesItsAlertWithoutClaimingARecovery() {
+    Jvms.ALL.forEach(node -> jvms.run(node, 0, node.equals("store-3") ? 50 : 600));
+
+    for (int at : List.of(130, 400)) {
+      assertThat(
+              backend().runUntil(120).restartAt(130, data).runUntil(at).forget("store-3").states())
+          .as("at %d s", at)
+          .containsExactly("silent store-3 ended, no data");
+    }
+  }
+
+  @Test
+  void spansThatArriveRightAfterARestartEndTheAlertAtOnce() {
+    for (String node : List.of("cache a", "cache b")) {
+      runServer(node, 0, 100);
+      runServer(node, 300.2, 400);
+    }
+
+    assertThat(backend().runUntil(200).restartAt(300, data).runUntil(305).states())
+        .containsExactly("no-data cache ended");
+  }
+
+  @Test
+  void aRestartThatIgnoresASilentServiceClosesItsAlertWithoutClaimingARecovery() {
+    runCluster(0, 100);
+    LiveBackend backend =
+        backend().runUntil(200).restartAt(210, data, Scene.settings("ignore-services: store"));
+
+    assertThat(backend.runUntil(211).states()).containsExactly("no-data store ended, no data");
+    assertThat(backend.runUntil(HOUR).states()).containsExactly("no-data store ended, no data");
+  }
+
+  @Test
   void forgettingAClusterBeforeItsAlertPreventsIt() {
     runCluster(0, 100);
     LiveBackend backend = backend().runUntil(130);

@@ -220,4 +220,15 @@ final class SilentSourcesTest {
                 .toList());
     assertThat(backend.forget("mesh").runUntil(4 * HOUR + 30).alerts()).noneMatch(Finding::isOpen);
   }
+
+  @Test
+  void forgettingALostClusterRightAfterARestartClosesItsAlertAtOnce() {
+    Scene scene = new Scene();
+    new SimulatedWatcher(scene, "w", 5).healthy(0, 60);
+    LiveBackend backend = new LiveBackend(scene.spans()).runUntil(600);
+
+    assertThat(backend.states()).containsExactly("lost-cluster mesh open");
+    assertThat(backend.restartAt(610, data).forget("mesh").states())
+        .containsExactly("lost-cluster mesh ended, no data");
+  }
 }

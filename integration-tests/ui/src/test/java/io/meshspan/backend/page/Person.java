@@ -124,7 +124,11 @@ final class Person {
   }
 
   void seesNoMore(String text) {
-    wait(() -> !text().contains(text));
+    try {
+      wait(() -> !text().contains(text));
+    } catch (TimeoutException e) {
+      throw new AssertionError("the page still shows \"" + text + "\": " + text(), e);
+    }
   }
 
   void goesBack() {

@@ -124,8 +124,7 @@ public final class AbsenceRule implements Rule {
     }
     if (absence.isReported && !absence.isConcluded) {
       long at = node.activity().spanTime(now);
-      // A placeholder is retired when its node comes back.
-      if (node.isRetired() && !nodes.contains(node.mesh(), node.name()) && node.process() != null) {
+      if (node.isRetired() && !nodes.contains(node.mesh(), node.name()) && !node.isReplaced()) {
         reporter.abandon(absence.findingKey, at);
       } else {
         reporter.end(absence.findingKey, at);

@@ -17,7 +17,10 @@ import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.store.node.MeshId;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds {@code lost-cluster}, and keeps findings open while nobody can see their cluster. */
 public final class WatcherRule implements Rule {
@@ -28,6 +31,7 @@ public final class WatcherRule implements Rule {
   private final Reporter reporter;
   private final SustainedFindings lost;
   private final WatcherStatuses statuses;
+  private final Set<MeshId> forgotten = new HashSet<>();
 
   public WatcherRule(Nodes nodes, Reporter reporter, Runnable onDropped) {
     this.nodes = nodes;
@@ -38,6 +42,15 @@ public final class WatcherRule implements Rule {
 
   public WatcherStatuses statuses() {
     return statuses;
+  }
+
+  /** Stops waiting for a mesh's watcher. Returns false if it has none. */
+  public boolean forget(MeshId mesh) {
+    boolean isKnown = statuses.removeIf(each -> each.mesh().equals(mesh));
+    if (isKnown) {
+      forgotten.add(mesh);
+    }
+    return isKnown;
   }
 
   /** Adds the watchers, which see all of a cluster except its JVMs, to the sources of findings. */
@@ -65,6 +78,8 @@ public final class WatcherRule implements Rule {
 
   @Override
   public void evaluate(long now) {
+    forgotten.forEach(mesh -> reporter.abandon(keyOf(mesh), now));
+    forgotten.clear();
     var unused = statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
     lost.endUnseen();
@@ -90,9 +105,13 @@ public final class WatcherRule implements Rule {
         .anyMatch(node -> node.service().name().equals(status.service()));
   }
 
+  private static FindingKey keyOf(MeshId mesh) {
+    return FindingKey.of(mesh, KindNames.LOST_CLUSTER, Subject.Whole.MESH);
+  }
+
   private void onUnread(Status status, long now) {
     boolean hasAgents = hasAgents(status, now);
-    FindingKey key = FindingKey.of(status.mesh(), KindNames.LOST_CLUSTER, Subject.Whole.MESH);
+    FindingKey key = keyOf(status.mesh());
     if (!hasAgents) {
       reporter.keepAll(status.mesh(), now);
     } else if (reporter.isOpen(key)) { // old readings must not outvote the agents

@@ -112,14 +112,9 @@ public final class WatcherStatuses {
     return hasChanged;
   }
 
-  /** The meshes whose watcher {@link #forget} would forget. */
+  /** The meshes whose watcher {@link WatcherRule#forget} would forget. */
   public Stream<MeshId> meshes() {
     return all().map(Status::mesh);
-  }
-
-  /** Stops waiting for a mesh's watcher. Returns false if it has none. */
-  public boolean forget(MeshId mesh) {
-    return removeIf(each -> each.mesh().equals(mesh));
   }
 
   /** Grows whenever a watcher starts or stops. */

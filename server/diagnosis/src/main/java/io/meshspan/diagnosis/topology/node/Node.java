@@ -55,6 +55,7 @@ public final class Node {
   private boolean isMember;
   private boolean hasTypedSpans;
   private boolean isRetired;
+  private boolean isReplaced;
   private boolean sharesSpanIds;
   private boolean hasOnlyMessagingSpans = true;
   private long dueAt = NEVER;
@@ -425,6 +426,15 @@ public final class Node {
   /** Returns true if the node is no longer tracked. */
   public boolean isRetired() {
     return isRetired;
+  }
+
+  /** Returns true if it was a placeholder, whose node has now sent a span. */
+  public boolean isReplaced() {
+    return isReplaced;
+  }
+
+  void onReplaced() {
+    isReplaced = true;
   }
 
   void retire() {

@@ -100,7 +100,9 @@ final class NodeIndex {
   }
 
   void dropPlaceholder(MeshId mesh, String name) {
-    named(mesh, name).filter(node -> node.firstProcess().isEmpty()).ifPresent(this::remove);
+    Optional<Node> placeholder = named(mesh, name).filter(node -> node.firstProcess().isEmpty());
+    placeholder.ifPresent(Node::onReplaced);
+    placeholder.ifPresent(this::remove);
   }
 
   Optional<Node> named(MeshId mesh, String name) {

@@ -281,22 +281,20 @@ public final class Senders {
    *
    * @throws IllegalArgumentException if they are malformed
    */
-  public void restore(JsonNode json, Predicate<String> isIgnored, long now) {
+  public void restore(JsonNode json, long now) {
     for (SendingService stored :
         json.valueStream().map(it -> SendingService.read(it, now)).toList()) {
-      if (!isIgnored.test(stored.name())) {
-        SendingService known =
-            services.getOrAdd(new Key(stored.mesh(), stored.name()), any -> stored, now);
-        if (!stored.senders.keySet().stream().allMatch(known.senders::containsKey)) {
-          known.resumedAt = now;
-          known.joinedAt =
-              stored.senders.keySet().containsAll(known.senders.keySet()) ? NEVER : now;
-          stored.senders.forEach(known.senders::putIfAbsent);
-        }
-        if (known.equals(stored)) {
-          onInterruption(now);
-        }
+      SendingService known =
+          services.getOrAdd(new Key(stored.mesh(), stored.name()), any -> stored, now);
+      if (!stored.senders.keySet().stream().allMatch(known.senders::containsKey)) {
+        known.resumedAt = now;
+        known.joinedAt = stored.senders.keySet().containsAll(known.senders.keySet()) ? NEVER : now;
+        stored.senders.forEach(known.senders::putIfAbsent);
+      }
+      if (known.equals(stored)) {
+        onInterruption(now);
       }
     }
+    isOutdated = true;
   }
 }
