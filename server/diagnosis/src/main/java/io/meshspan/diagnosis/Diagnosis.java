@@ -53,9 +53,6 @@ public final class Diagnosis {
   private final SettingsSource source;
   private DiagnosisSettings settings;
 
-  /** They may be of ignored services, whose findings end only if the rules see them go. */
-  private boolean hasRestoredSenders;
-
   public Diagnosis(FindingKinds kinds, SettingsSource source) {
     this(kinds, source, new BlindSpots());
   }
@@ -74,10 +71,13 @@ public final class Diagnosis {
     rules.apply(settings);
   }
 
-  /** Restores the findings of an earlier run of the backend. Call it before any other method. */
+  /**
+   * Restores the findings of an earlier run of the backend. Call it after restoring the baselines
+   * and senders, even without findings, and before the first span.
+   */
   public void restore(List<Finding> stored, long savedAt, long now) {
     log.restore(stored, savedAt, now);
-    rules.restore(log.open().map(Finding::report).toList(), now);
+    resume(now);
   }
 
   /**
@@ -88,7 +88,13 @@ public final class Diagnosis {
    */
   public void adopt(List<Finding> published, long evaluatedAt, long now) {
     log.adopt(published, evaluatedAt, now);
+    resume(now);
+  }
+
+  /** Ignored services are forgotten last, so that the rules close their restored findings. */
+  private void resume(long now) {
     rules.restore(log.open().map(Finding::report).toList(), now);
+    nodes.apply(settings);
   }
 
   /**
@@ -115,7 +121,6 @@ public final class Diagnosis {
 
   void restoreSenders(JsonNode senders, long now) {
     nodes.expected().restore(senders.required("services"), now);
-    hasRestoredSenders = true;
     rules.watchers().restore(senders.required("watchers"), now);
   }
 
@@ -192,10 +197,7 @@ public final class Diagnosis {
       settings = current;
       nodes.apply(current);
       rules.apply(current);
-    } else if (hasRestoredSenders) {
-      nodes.apply(settings);
     }
-    hasRestoredSenders = false;
     if (nodes.nodesInGracePeriod() > 0) {
       log.suspendExpiry(now);
     }

@@ -88,8 +88,8 @@ public final class Replay {
     List<Arrival> arrivals = arrivals();
     long step = Diagnosis.INTERVAL.toNanos();
     now = arrivals.isEmpty() ? 0 : arrivals.get(0).at();
-    diagnosis.restore(stored, now, now);
     baselines.ifPresent(json -> diagnosis.restoreBaselines(json, now));
+    diagnosis.restore(stored, now, now);
     List<Span> batch = new ArrayList<>();
     Span previous = null;
     for (Arrival each : arrivals) {

@@ -205,6 +205,20 @@ final class LeadersTest {
   }
 
   @Test
+  void aLostMemberIsBackOnceANodeSendsWithItsId() {
+    List.of("bern", "lima").forEach(node -> report(node, "discovered", node, 0));
+    report("bern", "lost", "m3", 600);
+    report("lima", "lost", "m3", 600.5);
+    scene.span("oslo", "mesh.view", 700).with("mesh.member.id", "m3").add();
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("silent m3");
+    assertThat(found.get(0).isOpen()).isFalse();
+    assertThat(found.get(0).noDataSince()).isEmpty();
+  }
+
+  @Test
   void membersOfAnIdleClusterThatLoseEachOtherArePartitioned() {
     ALL.forEach(node -> report(node, "discovered", node, 0));
     for (String peer : List.of("bern", "lima")) {

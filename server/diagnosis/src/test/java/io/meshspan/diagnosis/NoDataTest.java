@@ -205,6 +205,17 @@ final class NoDataTest {
   }
 
   @Test
+  void aMemberThatReturnsRightAfterARestartEndsItsAlertAtOnce() {
+    Jvms.ALL.forEach(node -> jvms.run(node, 0, node.equals("store-3") ? 50 : 600));
+    jvms.run("store-3", 129.2, 600);
+    LiveBackend backend = backend().runUntil(120).restartAt(130, data);
+
+    for (double at = 130.5; at < 135; at += 0.5) {
+      assertThat(backend.runUntil(at).states()).singleElement().asString().endsWith(" ended");
+    }
+  }
+
+  @Test
   void spansThatArriveRightAfterARestartEndTheAlertAtOnce() {
     for (String node : List.of("cache a", "cache b")) {
       runServer(node, 0, 100);
@@ -221,6 +232,7 @@ final class NoDataTest {
     LiveBackend backend =
         backend().runUntil(200).restartAt(210, data, Scene.settings("ignore-services: store"));
 
+    assertThat(backend.coverage().count(BlindSpot.Reason.NO_DATA)).isZero();
     assertThat(backend.runUntil(211).states()).containsExactly("no-data store ended, no data");
     assertThat(backend.runUntil(HOUR).states()).containsExactly("no-data store ended, no data");
   }

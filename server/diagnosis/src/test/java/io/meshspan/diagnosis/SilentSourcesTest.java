@@ -222,6 +222,31 @@ final class SilentSourcesTest {
   }
 
   @Test
+  void aRestoredAlertOfAWatchedClusterWaitsForItsRuleToConfirmIt() {
+    Scene scene = new Scene();
+    SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);
+    watcher.healthy(0, 60);
+    watcher.misses(60, 200, "k6", "missing");
+    watcher.healthy(210, 600);
+    LiveBackend backend = new LiveBackend(scene.spans()).runUntil(200).restartAt(205, data);
+
+    assertThat(backend.runUntil(260).states()).contains("fenced-broker k6 open");
+    assertThat(backend.runUntil(590).alerts()).noneMatch(Finding::isOpen);
+  }
+
+  @Test
+  void aWatcherThatReturnsAfterARestartEndsTheAlertAboutItsClusterAtOnce() {
+    Scene scene = new Scene();
+    SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);
+    watcher.healthy(0, 60);
+    watcher.healthy(620, 700);
+    LiveBackend backend = new LiveBackend(scene.spans()).runUntil(600).restartAt(610, data);
+
+    assertThat(backend.runUntil(619).states()).containsExactly("lost-cluster mesh open");
+    assertThat(backend.runUntil(622).states()).containsExactly("lost-cluster mesh ended");
+  }
+
+  @Test
   void forgettingALostClusterRightAfterARestartClosesItsAlertAtOnce() {
     Scene scene = new Scene();
     new SimulatedWatcher(scene, "w", 5).healthy(0, 60);

@@ -42,7 +42,9 @@ final class LocalFiles implements DiagnosisLeader.Storage {
     senders.ifPresent(each -> each.readInto(diagnosis, now));
     findings
         .flatMap(FindingsFile::read)
-        .ifPresent(stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now));
+        .ifPresentOrElse(
+            stored -> diagnosis.restore(stored.findings(), stored.savedAt(), now),
+            () -> diagnosis.restore(List.of(), now, now));
     this.evaluator = new RuleEvaluator(diagnosis, new Interruptions(), now);
   }
 

@@ -365,8 +365,11 @@ public final class FindingLog {
 
   /** Extends a finding's expiry, if it is open. */
   public void keep(FindingKey findingKey, long now) {
-    findOpen(findingKey)
-        .ifPresent(each -> putOpen(keyOf(each), new Open(each.id(), now, now + EXPIRY)));
+    FindingKey key = findingKey.stable();
+    Open known = open.get(key);
+    if (known != null) {
+      putOpen(key, new Open(known.id(), now, Math.max(known.expiresAt(), now + EXPIRY)));
+    }
   }
 
   /**

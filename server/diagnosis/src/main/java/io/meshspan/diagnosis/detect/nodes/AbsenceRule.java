@@ -124,7 +124,9 @@ public final class AbsenceRule implements Rule {
     }
     if (absence.isReported && !absence.isConcluded) {
       long at = node.activity().spanTime(now);
-      if (node.isRetired() && !nodes.contains(node.mesh(), node.name()) && !node.isReplaced()) {
+      if (node.isRetired()
+          && !nodes.contains(node.mesh(), node.name())
+          && !node.isReplacedPlaceholder()) {
         reporter.abandon(absence.findingKey, at);
       } else {
         reporter.end(absence.findingKey, at);

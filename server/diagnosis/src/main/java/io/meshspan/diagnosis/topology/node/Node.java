@@ -55,7 +55,7 @@ public final class Node {
   private boolean isMember;
   private boolean hasTypedSpans;
   private boolean isRetired;
-  private boolean isReplaced;
+  private boolean isReplacedPlaceholder;
   private boolean sharesSpanIds;
   private boolean hasOnlyMessagingSpans = true;
   private long dueAt = NEVER;
@@ -429,12 +429,12 @@ public final class Node {
   }
 
   /** Returns true if it was a placeholder, whose node has now sent a span. */
-  public boolean isReplaced() {
-    return isReplaced;
+  public boolean isReplacedPlaceholder() {
+    return isReplacedPlaceholder;
   }
 
   void onReplaced() {
-    isReplaced = true;
+    isReplacedPlaceholder = true;
   }
 
   void retire() {

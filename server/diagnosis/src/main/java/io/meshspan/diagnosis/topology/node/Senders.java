@@ -59,7 +59,9 @@ public final class Senders {
   }
 
   void updateIfDue(long now) {
-    if (isOutdated || now - updatedAt >= UPDATE_INTERVAL) {
+    if (isOutdated
+        || now - updatedAt >= UPDATE_INTERVAL
+        || unreturned.stream().anyMatch(this::isBack)) {
       update(now);
     }
   }
@@ -116,11 +118,11 @@ public final class Senders {
       }
       sender.node = null;
     }
-    Optional<Node> named = directory.named(sender.key.mesh(), sender.name);
-    if (directory.get(sender.key) != null || named.filter(Node::hasSent).isPresent()) {
+    if (isBack(sender)) {
       sender.hasSuccessor = true;
       return true;
     }
+    Optional<Node> named = directory.named(sender.key.mesh(), sender.name);
     if (named.filter(each -> each.state().isMissing()).isPresent()) {
       sender.state = Sender.State.MISSING; // its peers have reported it
     }
@@ -144,6 +146,11 @@ public final class Senders {
       overdue.add(sender);
     }
     return false;
+  }
+
+  private boolean isBack(Sender sender) {
+    return directory.get(sender.key) != null
+        || directory.named(sender.key.mesh(), sender.name).filter(Node::hasSent).isPresent();
   }
 
   /** A replica that is scaled down does not wait for a backend to take its stop span. */
