@@ -1119,7 +1119,8 @@ groups:
       over two minutes. It is a hint while agents report from the cluster.
     note: >-
       Ends when any watcher reads the cluster again. After the last watcher's graceful shutdown, the
-      cluster's findings end within 3 minutes.
+      cluster's findings end within 3 minutes. Those with a fixed duration, such as `lost-records`,
+      last their full time.
     check: >-
       Check that the watcher is running, and read its log. Check its credentials, its network path
       to the cluster, and that the cluster is up.

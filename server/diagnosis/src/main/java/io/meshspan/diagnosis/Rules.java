@@ -279,8 +279,8 @@ final class Rules {
   }
 
   /**
-   * Restores the findings that were open in an earlier run, or in another backend. Evaluates the
-   * rules once, because a rule ends only findings that it has reported.
+   * Restores the findings that were open in an earlier run, or in another backend. If there are
+   * any, evaluates the rules once, because a rule ends only findings that it has reported.
    */
   public void restore(List<FindingReport> open, long now) {
     open.forEach(each -> rules.forEach(rule -> rule.restore(each, now), now));

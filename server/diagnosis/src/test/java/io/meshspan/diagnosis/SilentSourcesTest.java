@@ -222,7 +222,7 @@ final class SilentSourcesTest {
   }
 
   @Test
-  void aRestoredAlertOfAWatchedClusterWaitsForItsRuleToConfirmIt() {
+  void aRestoredAlertOfAWatchedClusterExpiresOnlyAfterAMinuteWithoutAReport() {
     Scene scene = new Scene();
     SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);
     watcher.healthy(0, 60);
@@ -231,7 +231,7 @@ final class SilentSourcesTest {
     LiveBackend backend = new LiveBackend(scene.spans()).runUntil(200).restartAt(205, data);
 
     assertThat(backend.runUntil(260).states()).contains("fenced-broker k6 open");
-    assertThat(backend.runUntil(590).alerts()).noneMatch(Finding::isOpen);
+    assertThat(backend.runUntil(275).alerts()).noneMatch(Finding::isOpen);
   }
 
   @Test

@@ -11,7 +11,9 @@ import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.diagnosis.settings.SettingsParser;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
@@ -76,8 +78,11 @@ final class NoDataAlertsTest {
   }
 
   private void start(Path directory) {
-    backend =
-        new LocalDiagnosis(time, Optional.of(directory), DiagnosisSettings.DEFAULTS, any -> {});
+    start(directory, DiagnosisSettings.DEFAULTS);
+  }
+
+  private void start(Path directory, DiagnosisSettings settings) {
+    backend = new LocalDiagnosis(time, Optional.of(directory), settings, any -> {});
     AlertTarget target = AlertTarget.of("http://127.0.0.1:" + webhook.getAddress().getPort());
     backend.start(
         new AlertingConfig(
@@ -182,6 +187,19 @@ final class NoDataAlertsTest {
     assertThat(backend.forget(MeshId.DEFAULT, "cache")).isTrue();
     run(5);
     assertThat(posts()).last().asString().startsWith("[Closed without data]");
+  }
+
+  @Test
+  void aServiceThatIsIgnoredSinceARestartIsNotMissed() {
+    run(60);
+    backend.close();
+    assertThat(data.resolve("senders.json")).exists();
+    assertThat(data.resolve("findings.json")).doesNotExist();
+
+    start(data, new SettingsParser(FindingKinds.ofBuild()).parse("ignore-services: cache"));
+    run(120);
+
+    assertThat(backend.findings()).isEmpty();
   }
 
   @Test

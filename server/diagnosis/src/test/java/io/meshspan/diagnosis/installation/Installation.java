@@ -91,8 +91,8 @@ final class Installation {
     senders.write(diagnosis.senders(now));
     diagnosis = newDiagnosis();
     senders.readInto(diagnosis, now);
-    diagnosis.restore(stored, now, now);
     baselines.readInto(diagnosis, now);
+    diagnosis.restore(stored, now, now);
   }
 
   /** The alerts that neither name a planted fault nor belong to its incident. */

@@ -83,7 +83,7 @@ public final class WatcherRule implements Rule {
     var unused = statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
     lost.endUnseen();
-    // A restored finding is not yet among the sustained ones.
+    // endUnseen() does not end a restored finding.
     statuses.all().filter(it -> it.isReading(now)).forEach(it -> reporter.expire(keyOf(it.mesh())));
     nodes.forgetWatched(node -> isGone(node, statuses.of(node.mesh()), now));
   }
