@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -106,7 +107,9 @@ final class ControlApiTest {
 
   @Test
   void aConsequenceThatOutgrowsASilenceIsCounted(@TempDir Path data) throws Exception {
-    Finding crash = Findings.of(1, "kill", "oslo");
+    // A backend forgets a member that has been missing for a day.
+    long now = Instant.EPOCH.until(Instant.now(), ChronoUnit.NANOS);
+    Finding crash = Findings.killed(Findings.silent(1, "oslo", now));
     Finding outage = Findings.causedBy(Findings.of(2, "stalled-partitions", "lima"), crash);
     new FindingsFile(data.resolve("findings.json")).write(List.of(crash, outage), outage.foundAt());
 
