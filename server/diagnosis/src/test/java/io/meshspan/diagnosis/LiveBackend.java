@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.model.Span;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A diagnosis that goes on when no spans arrive, and that can restart. Times are seconds. */
 final class LiveBackend {
@@ -59,6 +60,19 @@ final class LiveBackend {
         findings.read().orElseThrow().findings(), Scene.nanos(time), Scene.nanos(start));
     time = start;
     startedAt = start;
+    return this;
+  }
+
+  /** Is replaced now by a standby that has read the same spans, and has reloaded its settings. */
+  LiveBackend failOver(double reloadedAt, DiagnosisSettings reloaded) {
+    var settings = new AtomicReference<>(DiagnosisSettings.DEFAULTS);
+    Diagnosis standby =
+        arrivals.run(new Diagnosis(FindingKinds.ofBuild(), settings::get), -1, reloadedAt);
+    settings.set(reloaded);
+    long now = Scene.nanos(time);
+    arrivals.run(standby, reloadedAt, time).restoreSenders(diagnosis.senders(now), now);
+    standby.adopt(diagnosis.findings(), now, now);
+    diagnosis = standby;
     return this;
   }
 

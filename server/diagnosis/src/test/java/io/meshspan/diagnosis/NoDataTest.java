@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters and services that fall silent as a whole. */
 @Tag("slow")
@@ -235,6 +237,29 @@ final class NoDataTest {
     assertThat(backend.coverage().count(BlindSpot.Reason.NO_DATA)).isZero();
     assertThat(backend.runUntil(211).states()).containsExactly("no-data store ended, no data");
     assertThat(backend.runUntil(HOUR).states()).containsExactly("no-data store ended, no data");
+  }
+
+  @Test
+  void aHealthyServiceThatOnlyTheStandbyIgnoresIsNotMissedAfterAFailover() {
+    runCluster(0, 100);
+    List.of("cache a", "cache b").forEach(node -> runServer(node, 0, 900));
+    LiveBackend backend =
+        backend().runUntil(600).failOver(300, Scene.settings("ignore-services: cache"));
+
+    assertThat(backend.runUntil(890).states()).containsExactly("no-data store@store-eu open");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {300, 900}) // with and without another open alert
+  void aFailoverToAStandbyThatIgnoresASilentServiceClaimsNoRecovery(int cacheUntil) {
+    runCluster(0, 100);
+    List.of("cache a", "cache b").forEach(node -> runServer(node, 0, cacheUntil));
+    LiveBackend backend =
+        backend().runUntil(600).failOver(500, Scene.settings("ignore-services: store"));
+
+    assertThat(backend.runUntil(601).states())
+        .filteredOn(state -> state.contains("store"))
+        .containsExactly("no-data store@store-eu ended, no data");
   }
 
   @Test

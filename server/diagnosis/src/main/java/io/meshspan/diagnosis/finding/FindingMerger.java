@@ -75,13 +75,15 @@ final class FindingMerger {
 
   /**
    * Local findings come oldest first, so the latest one decides whether an open fault has ended.
+   * One that was closed without data shows no recovery.
    */
   private void match(Finding own, Finding published) {
     newIds.put(own.id(), published.id());
     ownSince.put(published.id(), own.report().since());
     if (published.isOpen()) {
+      boolean hasRecovered = !own.isOpen() && own.noDataSince().isEmpty();
       merged.put(
-          published.id(), own.isOpen() ? published : published.endedAt(own.until().getAsLong()));
+          published.id(), hasRecovered ? published.endedAt(own.until().getAsLong()) : published);
     }
   }
 

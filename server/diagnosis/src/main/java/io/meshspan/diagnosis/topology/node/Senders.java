@@ -291,8 +291,12 @@ public final class Senders {
   public void restore(JsonNode json, long now) {
     for (SendingService stored :
         json.valueStream().map(it -> SendingService.read(it, now)).toList()) {
-      SendingService known =
-          services.getOrAdd(new Key(stored.mesh(), stored.name()), any -> stored, now);
+      Key key = new Key(stored.mesh(), stored.name());
+      SendingService known = services.getOrAdd(key, any -> stored, now);
+      if (known.senders.isEmpty() && !stored.senders.isEmpty()) {
+        known = stored; // this backend may have ignored it, so its silence proves nothing
+        services.put(key, stored, now);
+      }
       if (!stored.senders.keySet().stream().allMatch(known.senders::containsKey)) {
         known.resumedAt = now;
         known.joinedAt = stored.senders.keySet().containsAll(known.senders.keySet()) ? NEVER : now;
