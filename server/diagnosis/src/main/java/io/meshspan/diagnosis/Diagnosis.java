@@ -11,7 +11,6 @@ import io.meshspan.diagnosis.detect.requests.graph.BaselinesJson;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.topology.node.Node;
@@ -33,8 +32,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +47,10 @@ public final class Diagnosis {
   private final FindingLog log;
   private final Nodes nodes;
   private final Rules rules;
+  private final WatchList watched;
   private final SettingsSource source;
   private DiagnosisSettings settings;
+  private long evaluatedAt;
 
   public Diagnosis(FindingKinds kinds, SettingsSource source) {
     this(kinds, source, new BlindSpots());
@@ -69,6 +68,7 @@ public final class Diagnosis {
     nodes = new Nodes(settings, blindSpots);
     rules = new Rules(kinds, settings, nodes, log, blindSpots);
     rules.apply(settings);
+    watched = new WatchList(nodes, rules, log);
   }
 
   /**
@@ -93,8 +93,10 @@ public final class Diagnosis {
 
   /** Ignored services are forgotten last, so that the rules close their restored findings. */
   private void resume(long now) {
+    evaluatedAt = now;
+    watched.closeIgnoredKinds(settings, now);
     rules.restore(log.open().map(Finding::report).toList(), now);
-    nodes.apply(settings);
+    watched.forgetIgnoredServices(settings, now);
   }
 
   /**
@@ -192,10 +194,12 @@ public final class Diagnosis {
 
   /** Evaluates the rules, and returns the findings that have changed. */
   public List<Finding> evaluate(long now) {
+    evaluatedAt = now;
     DiagnosisSettings current = source.current();
     if (!current.equals(settings)) {
       settings = current;
-      nodes.apply(current);
+      watched.closeIgnoredKinds(settings, now);
+      watched.forgetIgnoredServices(settings, now);
       rules.apply(current);
     }
     if (nodes.nodesInGracePeriod() > 0) {
@@ -210,8 +214,9 @@ public final class Diagnosis {
    * Returns false if the name is unknown.
    */
   public boolean forget(MeshId mesh, String node) {
-    boolean isWatcher = node.equals(Subject.Whole.MESH.text()) && rules.forgetWatcher(mesh);
-    return nodes.forget(mesh, node) || isWatcher;
+    boolean isKnown = knows(mesh, node);
+    watched.forget(mesh, node, evaluatedAt);
+    return isKnown;
   }
 
   public boolean knows(MeshId mesh, String node) {
@@ -221,13 +226,7 @@ public final class Diagnosis {
 
   /** Returns the node names of each mesh, as {@link #forget} expects them. */
   public SortedMap<MeshId, SortedSet<String>> nodeNames() {
-    SortedMap<MeshId, SortedSet<String>> names = new TreeMap<>();
-    BiConsumer<MeshId, String> add =
-        (mesh, name) -> names.computeIfAbsent(mesh, any -> new TreeSet<>()).add(name);
-    nodes.all().forEach(node -> add.accept(node.mesh(), node.name()));
-    nodes.expected().forEachName(add);
-    rules.watchers().meshes().forEach(mesh -> add.accept(mesh, Subject.Whole.MESH.text()));
-    return names;
+    return watched.names();
   }
 
   /** The consumer groups that are still reported, with their lag. The result is a copy. */

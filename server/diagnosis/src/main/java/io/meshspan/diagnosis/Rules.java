@@ -85,6 +85,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** Creates all rules, and dispatches spans to them. */
@@ -451,8 +452,8 @@ final class Rules {
     return watchers.statuses();
   }
 
-  boolean forgetWatcher(MeshId mesh) {
-    return watchers.forget(mesh);
+  void forgetWatchers(BiPredicate<MeshId, String> byMeshAndService) {
+    watchers.forget(byMeshAndService);
   }
 
   /** The blind spots that have a sentence of their own. */

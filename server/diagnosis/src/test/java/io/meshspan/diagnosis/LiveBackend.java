@@ -9,7 +9,6 @@ import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.store.model.Span;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** A diagnosis that goes on when no spans arrive, and that can restart. Times are seconds. */
 final class LiveBackend {
@@ -20,7 +19,8 @@ final class LiveBackend {
 
   private final Arrivals arrivals;
   private double startedAt;
-  private Diagnosis diagnosis = Arrivals.newDiagnosis();
+  private DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
+  private Diagnosis diagnosis = newDiagnosis();
   private double time = -1;
 
   LiveBackend(List<Span> spans) {
@@ -29,6 +29,16 @@ final class LiveBackend {
 
   LiveBackend(Arrivals arrivals) {
     this.arrivals = arrivals;
+  }
+
+  private Diagnosis newDiagnosis() {
+    return new Diagnosis(FindingKinds.ofBuild(), () -> settings);
+  }
+
+  /** Takes these settings from its next evaluation. */
+  LiveBackend reload(DiagnosisSettings reloaded) {
+    settings = reloaded;
+    return this;
   }
 
   LiveBackend runUntil(double end) {
@@ -49,12 +59,15 @@ final class LiveBackend {
     return restartAt(start, data, DiagnosisSettings.DEFAULTS);
   }
 
-  LiveBackend restartAt(double start, Path data, DiagnosisSettings settings) {
+  LiveBackend restartAt(double start, Path data, DiagnosisSettings changed) {
     SendersFile senders = new SendersFile(data.resolve("senders.json"));
     FindingsFile findings = new FindingsFile(data.resolve("findings.json"));
+    BaselinesFile baselines = new BaselinesFile(data.resolve("baselines.json"));
+    baselines.write(diagnosis);
     senders.write(diagnosis.senders(Scene.nanos(time)));
     findings.write(diagnosis.findings(), Scene.nanos(time));
-    diagnosis = new Diagnosis(FindingKinds.ofBuild(), settings);
+    diagnosis = reload(changed).newDiagnosis();
+    baselines.readInto(diagnosis, Scene.nanos(start));
     senders.readInto(diagnosis, Scene.nanos(start));
     diagnosis.restore(
         findings.read().orElseThrow().findings(), Scene.nanos(time), Scene.nanos(start));
@@ -65,10 +78,8 @@ final class LiveBackend {
 
   /** Is replaced now by a standby that has read the same spans, and has reloaded its settings. */
   LiveBackend failOver(double reloadedAt, DiagnosisSettings reloaded) {
-    var settings = new AtomicReference<>(DiagnosisSettings.DEFAULTS);
-    Diagnosis standby =
-        arrivals.run(new Diagnosis(FindingKinds.ofBuild(), settings::get), -1, reloadedAt);
-    settings.set(reloaded);
+    Diagnosis standby = arrivals.run(newDiagnosis(), -1, reloadedAt);
+    settings = reloaded;
     long now = Scene.nanos(time);
     arrivals.run(standby, reloadedAt, time).restoreSenders(diagnosis.senders(now), now);
     standby.adopt(diagnosis.findings(), now, now);

@@ -43,6 +43,11 @@ public record FindingKey(MeshId mesh, String kind, List<Subject> subjects) {
     return kind.equals(KindNames.NO_DATA) || kind.equals(KindNames.LOST_CLUSTER);
   }
 
+  /** Whether the fault is that a node or a whole source sends nothing. */
+  boolean isAboutSilence() {
+    return isAbsence() || isLackOfData();
+  }
+
   public Stream<String> nodes() {
     return subjects.stream().flatMap(subject -> subject.nodes().stream());
   }

@@ -158,6 +158,10 @@ public final class FindingLog {
   public void report(FindingReport report, long lastSeen, long keepFor, long now) {
     FindingKey key = report.findingKey().stable();
     Open known = open.get(key);
+    if (known == null
+        && latest(key).filter(it -> recoveries.isEcho(report, lastSeen, it, now)).isPresent()) {
+      return;
+    }
     if (known == null && !makeRoomFor(report)) {
       fold(report, lastSeen, now + keepFor);
       return;
@@ -356,10 +360,20 @@ public final class FindingLog {
     }
   }
 
-  /** Ends a finding about a sender that is no longer awaited, without claiming a recovery. */
+  /** Whether a sender is known whose spans would show that this fault has ended. */
+  public boolean hasSource(FindingReport report, long now) {
+    return recoveries.hasSource(report, now);
+  }
+
+  /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
   public void abandon(FindingKey findingKey, long at) {
     findOpen(findingKey)
-        .ifPresent(each -> put(each.withNoDataSince(OptionalLong.of(each.report().since()))));
+        .filter(each -> each.noDataSince().isEmpty())
+        .ifPresent(
+            each -> {
+              long since = findingKey.isAboutSilence() ? each.report().since() : at;
+              put(each.withNoDataSince(OptionalLong.of(since)));
+            });
     end(findingKey, at);
   }
 

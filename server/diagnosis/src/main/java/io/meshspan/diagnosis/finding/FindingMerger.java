@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +34,9 @@ final class FindingMerger {
   /** The new id of each local finding, by its old id. */
   private final Map<Long, Long> newIds = new HashMap<>();
 
+  /** The local incidents in which a finding was closed without data. */
+  private final Set<Long> unproven = new HashSet<>();
+
   /**
    * @param evaluatedAt when the other backend last evaluated its rules
    */
@@ -40,6 +45,9 @@ final class FindingMerger {
     Map<FindingKey, List<Finding>> byKey =
         published.stream().collect(Collectors.groupingBy(FindingMerger::keyOf));
     long lastId = published.stream().mapToLong(Finding::id).max().orElse(0);
+    own.stream()
+        .filter(each -> !each.isOpen() && each.noDataSince().isPresent())
+        .forEach(each -> unproven.add(each.incident()));
     List<Finding> added = new ArrayList<>();
     for (Finding each : own) {
       Optional<Finding> same = sameFault(each, byKey.getOrDefault(keyOf(each), List.of()));
@@ -75,13 +83,13 @@ final class FindingMerger {
 
   /**
    * Local findings come oldest first, so the latest one decides whether an open fault has ended.
-   * One that was closed without data shows no recovery.
+   * One that was closed without data shows no recovery, nor does the rest of its incident.
    */
   private void match(Finding own, Finding published) {
     newIds.put(own.id(), published.id());
     ownSince.put(published.id(), own.report().since());
     if (published.isOpen()) {
-      boolean hasRecovered = !own.isOpen() && own.noDataSince().isEmpty();
+      boolean hasRecovered = !own.isOpen() && !unproven.contains(own.incident());
       merged.put(
           published.id(), hasRecovered ? published.endedAt(own.until().getAsLong()) : published);
     }

@@ -26,6 +26,9 @@ final class Recoveries {
   /** A source is silent only after tens of seconds, and may have a hundred nodes. */
   private static final long UPDATE_INTERVAL = 2 * SECOND;
 
+  /** Rules trust a node's last status for up to 35 s. A fault that is seen later is real. */
+  private static final long MAX_ECHO = 45 * SECOND;
+
   /** Until when a finding whose source is back waits for its rule, by the finding's id. */
   private final Map<Long, Long> confirmBy = new HashMap<>();
 
@@ -92,9 +95,26 @@ final class Recoveries {
     return Optional.of(finding.withNoDataSince(OptionalLong.empty()));
   }
 
+  boolean hasSource(FindingReport report, long now) {
+    return sources.of(report, now).isPresent();
+  }
+
+  /**
+   * Whether a report repeats, from its rule's memory, a finding that was closed without data. It
+   * would reopen the finding, which would then end as if the fault were over.
+   */
+  boolean isEcho(FindingReport report, long lastSeen, Finding earlier, long now) {
+    long closedAt = earlier.until().orElse(NEVER);
+    return earlier.noDataSince().isPresent()
+        && report.since() <= closedAt
+        && lastSeen <= closedAt + MAX_ECHO
+        && !report.findingKey().isAboutSilence()
+        && !hasSource(report, now);
+  }
+
   private Optional<Source> sourceOf(Finding finding, long now) {
     FindingReport report = finding.report();
-    return report.isHint() || report.findingKey().isAbsence() || report.findingKey().isLackOfData()
+    return report.isHint() || report.findingKey().isAboutSilence()
         ? Optional.empty()
         : sources.of(report, now);
   }

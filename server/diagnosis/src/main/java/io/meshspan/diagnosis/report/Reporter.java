@@ -138,7 +138,9 @@ public final class Reporter {
   private Optional<FindingReport> reportOf(Detection detection, long keepFor, long now) {
     FindingKey findingKey = detection.findingKey();
     if (settings.ignoredKinds().contains(findingKey.kind())) {
-      log.withdraw(findingKey, detection.since()); // it may have been open with another kind
+      log.latest(findingKey) // it may have been reported with another kind
+          .filter(each -> !settings.ignoredKinds().contains(each.report().kind()))
+          .ifPresent(each -> log.withdraw(findingKey, detection.since()));
       return Optional.empty();
     }
     if (mustWait(detection, keepFor, now)) {
@@ -196,7 +198,7 @@ public final class Reporter {
     log.expire(findingKey);
   }
 
-  /** Ends a finding about a sender that is no longer awaited, without claiming a recovery. */
+  /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
   public void abandon(FindingKey findingKey, long at) {
     log.abandon(findingKey, at);
   }

@@ -164,6 +164,10 @@ public final class EvidenceIndex {
 
   /** Forgets the nodes that are gone, and the services without nodes. */
   void forget(long now) {
+    services().stream() // a process that fails to start is no sender, so nothing else closes them
+        .filter(each -> reporter.settings().ignoresService(each.name()))
+        .flatMap(each -> each.leadingClues().keySet().stream())
+        .forEach(key -> reporter.abandon(key, now));
     removeIf(
         each -> each.isForgotten(now) || reporter.settings().ignoresService(each.service().name()));
     services.values().removeIf(each -> each.nodes().isEmpty());

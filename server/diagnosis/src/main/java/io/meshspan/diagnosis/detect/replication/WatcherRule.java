@@ -21,6 +21,8 @@ import io.meshspan.store.node.MeshId;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** Finds {@code lost-cluster}, and keeps findings open while nobody can see their cluster. */
 public final class WatcherRule implements Rule {
@@ -44,13 +46,12 @@ public final class WatcherRule implements Rule {
     return statuses;
   }
 
-  /** Stops waiting for a mesh's watcher. Returns false if it has none. */
-  public boolean forget(MeshId mesh) {
-    boolean isKnown = statuses.removeIf(each -> each.mesh().equals(mesh));
-    if (isKnown) {
-      forgotten.add(mesh);
-    }
-    return isKnown;
+  /** Stops waiting for the watchers that are chosen by mesh and service, and drops their nodes. */
+  public void forget(BiPredicate<MeshId, String> isChosen) {
+    Predicate<Status> isOver = each -> isChosen.test(each.mesh(), each.service());
+    statuses.all().filter(isOver).forEach(each -> forgotten.add(each.mesh()));
+    var unused = statuses.removeIf(isOver);
+    nodes.forgetWatched(node -> forgotten.contains(node.mesh()));
   }
 
   /** Adds the watchers, which see all of a cluster except its JVMs, to the sources of findings. */

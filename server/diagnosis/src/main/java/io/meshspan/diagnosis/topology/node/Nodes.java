@@ -170,9 +170,10 @@ public final class Nodes {
         .map(run -> run.node);
   }
 
-  /** Whether a span that belongs to no node is recent enough for rules. */
+  /** Whether a span that belongs to no node is recent enough for rules, and not ignored. */
   public boolean isCurrent(Span span, long now) {
-    return senders.of(span.resource(), now).age.isCurrent(span.endEpochNanos(), now);
+    SendingProcess sender = senders.of(span.resource(), now);
+    return !sender.isIgnored && sender.age.isCurrent(span.endEpochNanos(), now);
   }
 
   /** Only a promised status is a sign of life. Rare reports would blur the node's usual gaps. */
@@ -417,14 +418,10 @@ public final class Nodes {
     return Optional.of(node);
   }
 
-  /**
-   * Stops tracking a node, or a silent service, until it sends another span. Returns false if the
-   * name is unknown.
-   */
-  public boolean forget(MeshId mesh, String name) {
-    Optional<Node> node = directory.named(mesh, name);
-    node.ifPresent(directory::remove);
-    return expected.forget(mesh, name) || node.isPresent();
+  /** Stops tracking a node, or a silent service, until it sends another span. */
+  public void forget(MeshId mesh, String name) {
+    directory.named(mesh, name).ifPresent(directory::remove);
+    expected.forget(mesh, name);
   }
 
   /** Who is expected to send spans. */

@@ -241,21 +241,19 @@ public final class Senders {
     return service.outage().stream().flatMap(subject -> Stream.of(service.name(), subject.text()));
   }
 
-  /**
-   * Forgets a node, or the silent services of a finding. Returns false if there is no such name.
-   */
-  boolean forget(MeshId mesh, String name) {
-    return forget(
+  /** Forgets a node, or the silent services of a finding. */
+  void forget(MeshId mesh, String name) {
+    forget(
         (service, sender) ->
             service.mesh().equals(mesh)
                 && (sender.name.equals(name) || outageNames(service).anyMatch(name::equals)));
   }
 
   void forgetServices(Predicate<String> isIgnored) {
-    var unused = forget((service, sender) -> isIgnored.test(service.name()));
+    forget((service, sender) -> isIgnored.test(service.name()));
   }
 
-  private boolean forget(BiPredicate<SendingService, Sender> isChosen) {
+  private void forget(BiPredicate<SendingService, Sender> isChosen) {
     boolean isKnown = false;
     for (SendingService service : services.values()) {
       for (Sender each :
@@ -270,7 +268,6 @@ public final class Senders {
       changes++;
       isOutdated = true; // so that the finding ends at once
     }
-    return isKnown;
   }
 
   /** Grows whenever a sender joins, leaves or goes missing. */
@@ -284,7 +281,8 @@ public final class Senders {
   }
 
   /**
-   * Adds the senders of an earlier run or of another backend, unless they are known.
+   * Adds the senders of an earlier run or of another backend, unless they are known. A service that
+   * has no senders here is replaced: it may have been ignored, so its silence proves nothing.
    *
    * @throws IllegalArgumentException if they are malformed
    */
@@ -292,18 +290,14 @@ public final class Senders {
     for (SendingService stored :
         json.valueStream().map(it -> SendingService.read(it, now)).toList()) {
       Key key = new Key(stored.mesh(), stored.name());
-      SendingService known = services.getOrAdd(key, any -> stored, now);
-      if (known.senders.isEmpty() && !stored.senders.isEmpty()) {
-        known = stored; // this backend may have ignored it, so its silence proves nothing
+      SendingService known = services.get(key);
+      if (known == null || (known.senders.isEmpty() && !stored.senders.isEmpty())) {
         services.put(key, stored, now);
-      }
-      if (!stored.senders.keySet().stream().allMatch(known.senders::containsKey)) {
+        onInterruption(now);
+      } else if (!stored.senders.keySet().stream().allMatch(known.senders::containsKey)) {
         known.resumedAt = now;
         known.joinedAt = stored.senders.keySet().containsAll(known.senders.keySet()) ? NEVER : now;
         stored.senders.forEach(known.senders::putIfAbsent);
-      }
-      if (known.equals(stored)) {
-        onInterruption(now);
       }
     }
     isOutdated = true;
