@@ -456,6 +456,10 @@ final class Rules {
     watchers.forget(byMeshAndService);
   }
 
+  void forgetEvidence(MeshId mesh, Set<String> ofNodes, long now) {
+    runtime.index().forget(mesh, ofNodes, now);
+  }
+
   /** The blind spots that have a sentence of their own. */
   public Stream<BlindSpot> namedBlindSpots() {
     return Stream.concat(watchers().gaps().map(BlindSpot::ofWatcher), rules.blindSpots());

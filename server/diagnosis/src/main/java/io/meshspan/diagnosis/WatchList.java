@@ -34,6 +34,7 @@ record WatchList(Nodes nodes, Rules rules, FindingLog log) {
   }
 
   void forget(MeshId mesh, String name, long now) {
+    Set<String> gone = names().getOrDefault(mesh, new TreeSet<>());
     stopWatching(
         () -> {
           if (name.equals(Subject.Whole.MESH.text())) {
@@ -42,6 +43,8 @@ record WatchList(Nodes nodes, Rules rules, FindingLog log) {
           nodes.forget(mesh, name);
         },
         now);
+    gone.removeAll(names().getOrDefault(mesh, new TreeSet<>()));
+    rules.forgetEvidence(mesh, gone, now);
   }
 
   void forgetIgnoredServices(DiagnosisSettings settings, long now) {

@@ -66,6 +66,23 @@ final class UnwatchedIncidentsTest {
     return shop(shop -> shop.fail("payments", it -> it.failing("declined"), when));
   }
 
+  private static List<Span> crashLoop() {
+    Jvms jvms = new Jvms();
+    for (int at = 110; at < END; at += 15) {
+      jvms.failedStart("importer a", "new", at).add();
+    }
+    return jvms.scene.spans();
+  }
+
+  private static void failToStart(Jvms jvms, String node) {
+    jvms.run(node, 0, 100);
+    jvms.fail(node, 100, "Bad disk");
+    for (int at = 110; at < 160; at += 15) {
+      jvms.run(node, at, at + 3);
+      jvms.fail(node, at + 3, "Bad disk");
+    }
+  }
+
   private static List<Span> deadlockUntil(double end) {
     Jvms jvms = new Jvms();
     Jvms.ALL.forEach(node -> jvms.run(node, 0, node.equals("store-1") ? end : END));
@@ -96,14 +113,21 @@ final class UnwatchedIncidentsTest {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void ignoringACrashLoopClaimsNoRecovery(Way way) {
+    for (String text : List.of("ignore-kinds: failed-start", "ignore-services: importer")) {
+      assertThat(incidentsAfter(crashLoop(), 200, way, text))
+          .singleElement()
+          .asString()
+          .matches("failed-start importer.* NO_DATA");
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"ignore-kinds: failed-start", "ignore-services: importer"})
   void anIgnoredCrashLoopClosesWithoutDataAndAlertsAgainLater(String settings) {
-    Jvms jvms = new Jvms();
-    for (int at = 110; at < END; at += 15) {
-      jvms.failedStart("importer", "new", at).add();
-    }
     LiveBackend backend =
-        new LiveBackend(jvms.scene.spans()).runUntil(200).reload(Scene.settings(settings));
+        new LiveBackend(crashLoop()).runUntil(200).reload(Scene.settings(settings));
 
     assertThat(backend.runUntil(260).states())
         .singleElement()
@@ -180,6 +204,62 @@ final class UnwatchedIncidentsTest {
     LiveBackend backend = new LiveBackend(deadlockUntil(100)).runUntil(101).forget("store-1");
 
     assertThat(incidents(backend.restartAt(106, data))).containsExactly("deadlock store-1 NO_DATA");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 700, store-1", "3, 700, store-1 store-2 store-3", "1, 170, store"})
+  void forgettingNodesThatFailedToStartRaisesNoNewAlert(int failed, int peersEnd, String names) {
+    Jvms jvms = new Jvms();
+    Jvms.ALL.subList(failed, 3).forEach(node -> jvms.run(node, 0, peersEnd));
+    Jvms.ALL.subList(0, failed).forEach(node -> failToStart(jvms, node));
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(CHANGE);
+
+    assertThat(backend.states()).anyMatch(each -> each.matches("failed-start .* open.*"));
+    List.of(names.split(" ")).forEach(backend::forget);
+    assertThat(incidents(backend)).isNotEmpty().allMatch(each -> each.endsWith("NO_DATA"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0", "2, 1", "8, 0"})
+  void forgettingReplicasThatShareAFailedStartClaimsNoRecovery(int failed, int recovered) {
+    Jvms jvms = Jvms.ofReplicas();
+    jvms.run("store-0", 0, END);
+    for (int i = 1; i <= failed; i++) {
+      failToStart(jvms, "store-" + i);
+      if (i <= recovered) {
+        jvms.run("store-" + i, 170, END);
+      }
+    }
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(260);
+
+    for (int i = recovered + 1; i <= failed; i++) {
+      assertThat(backend.states()).contains("failed-start store open");
+      backend = backend.forget("store " + i);
+    }
+    assertThat(backend.runUntil(END).states())
+        .filteredOn(each -> each.startsWith("failed-start"))
+        .containsExactly("failed-start store ended, no data");
+  }
+
+  @Test
+  void aCrashLoopStaysOpenAcrossARestartIfOnlyItsLabelIsIgnored() {
+    assertThat(incidentsAfter(crashLoop(), 200, Way.RESTART, "ignore-services: \"*a\""))
+        .containsExactly("failed-start importer a OPEN");
+  }
+
+  @Test
+  void ignoringAKindAlsoClosesItsSummary() {
+    Jvms jvms = new Jvms();
+    for (int i = 0; i < 700; i++) {
+      jvms.run("store-" + i, 0, 60, "service.name", "service-" + i);
+      jvms.stall("store-" + i, "deadlock", 10, 60);
+    }
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(40);
+
+    assertThat(backend.states()).contains("deadlock others open");
+    assertThat(backend.reload(Scene.settings("ignore-kinds: deadlock")).runUntil(42).states())
+        .contains("deadlock others ended, no data")
+        .allMatch(each -> each.endsWith("ended, no data"));
   }
 
   @Test

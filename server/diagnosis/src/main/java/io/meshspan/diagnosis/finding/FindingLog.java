@@ -367,6 +367,7 @@ public final class FindingLog {
 
   /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
   public void abandon(FindingKey findingKey, long at) {
+    overflow.removeSummary(findingKey);
     findOpen(findingKey)
         .filter(each -> each.noDataSince().isEmpty())
         .ifPresent(

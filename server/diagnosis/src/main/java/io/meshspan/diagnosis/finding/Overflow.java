@@ -108,6 +108,14 @@ final class Overflow {
     }
   }
 
+  /** Removes a summary with its alerts. Ignores any other key. */
+  void removeSummary(FindingKey key) {
+    Summary summary = summaries.remove(key);
+    if (summary != null) {
+      summary.expiries.keySet().forEach(byAlert::remove);
+    }
+  }
+
   /** Forgets the alerts that have expired, and returns the summaries of the others. */
   List<Report> summaries(long now) {
     byAlert.keySet().stream()

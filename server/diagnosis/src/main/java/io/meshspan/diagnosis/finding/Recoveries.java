@@ -26,7 +26,7 @@ final class Recoveries {
   /** A source is silent only after tens of seconds, and may have a hundred nodes. */
   private static final long UPDATE_INTERVAL = 2 * SECOND;
 
-  /** Rules trust a node's last status for up to 35 s. A fault that is seen later is real. */
+  /** Rules trust a node's last status for up to 35 s. */
   private static final long MAX_ECHO = 45 * SECOND;
 
   /** Until when a finding whose source is back waits for its rule, by the finding's id. */

@@ -15,6 +15,7 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Assigns the spans of the family {@code runtime} to nodes, also those of a failed start. */
@@ -164,13 +166,30 @@ public final class EvidenceIndex {
 
   /** Forgets the nodes that are gone, and the services without nodes. */
   void forget(long now) {
-    services().stream() // a process that fails to start is no sender, so nothing else closes them
+    // A process that fails to start is no sender, so nothing else closes its findings.
+    services().stream()
         .filter(each -> reporter.settings().ignoresService(each.name()))
         .flatMap(each -> each.leadingClues().keySet().stream())
         .forEach(key -> reporter.abandon(key, now));
     removeIf(
         each -> each.isForgotten(now) || reporter.settings().ignoresService(each.service().name()));
     services.values().removeIf(each -> each.nodes().isEmpty());
+  }
+
+  /** Forgets the named nodes that are away, so that their failed starts do not alert again. */
+  public void forget(MeshId mesh, Set<String> names, long now) {
+    List<ServiceEvidence> failing = services().stream().filter(this::failsToStart).toList();
+    removeIf(it -> it.isAway() && it.service().mesh().equals(mesh) && names.contains(it.name()));
+    // Healthy replicas count as a source, so an expiry would claim a recovery.
+    failing.stream()
+        .filter(each -> !failsToStart(each))
+        .forEach(each -> reporter.abandon(each.findingKey(KindNames.FAILED_START), now));
+  }
+
+  private boolean failsToStart(ServiceEvidence service) {
+    return service.nodes().stream()
+        .flatMap(each -> each.reportable().stream())
+        .anyMatch(each -> each.kind().equals(KindNames.FAILED_START));
   }
 
   public long withUnwatchedResources() {

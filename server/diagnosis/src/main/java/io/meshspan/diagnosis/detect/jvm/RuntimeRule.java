@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
@@ -72,11 +73,20 @@ public final class RuntimeRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    restored.values().removeIf(until -> until < now);
+    restored.keySet().stream().filter(this::isIgnored).forEach(key -> reporter.abandon(key, now));
+    restored.entrySet().removeIf(each -> each.getValue() < now || isIgnored(each.getKey()));
     restored.keySet().forEach(key -> reporter.keep(key, now));
     index.forget(now);
     index
         .services()
         .forEach(each -> EvidenceFindings.evaluate(each, index.services(), reporter, now));
+  }
+
+  /** The name of a replica begins with its service's. That of a member does not tell. */
+  private boolean isIgnored(FindingKey key) {
+    Subject subject = key.subjects().get(0);
+    return subject instanceof Subject.OfNode node
+        ? !node.isMember() && reporter.settings().ignoresService(node.name().split(" ", 2)[0])
+        : reporter.settings().ignoresService(subject.text());
   }
 }

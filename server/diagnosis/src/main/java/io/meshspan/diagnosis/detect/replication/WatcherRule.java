@@ -50,7 +50,7 @@ public final class WatcherRule implements Rule {
   public void forget(BiPredicate<MeshId, String> isChosen) {
     Predicate<Status> isOver = each -> isChosen.test(each.mesh(), each.service());
     statuses.all().filter(isOver).forEach(each -> forgotten.add(each.mesh()));
-    var unused = statuses.removeIf(isOver);
+    statuses.removeIf(isOver);
     nodes.forgetWatched(node -> forgotten.contains(node.mesh()));
   }
 
@@ -81,7 +81,7 @@ public final class WatcherRule implements Rule {
   public void evaluate(long now) {
     forgotten.forEach(mesh -> reporter.abandon(keyOf(mesh), now));
     forgotten.clear();
-    var unused = statuses.removeIf(each -> hasExpired(each, now));
+    statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
     lost.endUnseen();
     // endUnseen() does not end a restored finding.

@@ -106,10 +106,8 @@ public final class WatcherStatuses {
     return byMesh.values().stream();
   }
 
-  boolean removeIf(Predicate<Status> isOver) {
-    boolean hasChanged = byMesh.values().removeIf(isOver);
-    changes += hasChanged ? 1 : 0;
-    return hasChanged;
+  void removeIf(Predicate<Status> isOver) {
+    changes += byMesh.values().removeIf(isOver) ? 1 : 0;
   }
 
   /** The meshes whose watcher {@link WatcherRule#forget} would forget. */
