@@ -17,12 +17,19 @@ final class Jvms {
   final Scene scene = new Scene();
   private final Map<String, Double> startedAt = new HashMap<>();
   private String idAttribute = "mesh.node.id";
+  private String processKind = "server";
 
   /** Its nodes are replicas that may come and go, instead of members. */
   static Jvms ofReplicas() {
     Jvms jvms = new Jvms();
     jvms.idAttribute = "service.instance.id";
     return jvms;
+  }
+
+  /** Its program is no known server, so the first failed starts are only hints. */
+  Jvms ofUnknownProgram() {
+    processKind = "";
+    return this;
   }
 
   /** The given nodes run from an hour before the scene until its second 600. */
@@ -51,22 +58,26 @@ final class Jvms {
   }
 
   void fail(String node, double at, String error) {
-    failure(span(node, "exit", at), error).add();
+    fail(node, at, "java.io.IOException", error);
+  }
+
+  void fail(String node, double at, String exception, String error) {
+    failure(span(node, "exit", at), exception, error).add();
   }
 
   /** The exit of a process that has not learnt its node or its cluster. */
   Scene.Draft failedStart(String service, String launch, double at) {
     scene.restart(service);
-    return failure(scene.span(service, "runtime.exit", at), "Unknown format")
+    return failure(scene.span(service, "runtime.exit", at), "java.io.IOException", "Unknown format")
         .with("runtime.uptime", 3)
         .with("runtime.launch.id", launch)
         .with("runtime.node.pending", true);
   }
 
-  private static Scene.Draft failure(Scene.Draft exit, String error) {
+  private static Scene.Draft failure(Scene.Draft exit, String exception, String error) {
     return exit.with("runtime.exit.reason", "exit")
         .with("process.exit.code", 1)
-        .with("exception.type", "java.io.IOException")
+        .with("exception.type", exception)
         .with("exception.message", error);
   }
 
@@ -129,7 +140,7 @@ final class Jvms {
         .span(node, "runtime." + name, at)
         .with("runtime.uptime", at - startedAt.get(node))
         .with("runtime.launch.id", "of-" + node)
-        .with("runtime.process.kind", "server");
+        .with("runtime.process.kind", processKind);
   }
 
   /** The only finding, which must have this kind and subject. */

@@ -75,11 +75,15 @@ final class UnwatchedIncidentsTest {
   }
 
   private static void failToStart(Jvms jvms, String node) {
+    failToStart(jvms, node, "java.io.IOException");
+  }
+
+  private static void failToStart(Jvms jvms, String node, String exception) {
     jvms.run(node, 0, 100);
-    jvms.fail(node, 100, "Bad disk");
+    jvms.fail(node, 100, exception, "Cannot start");
     for (int at = 110; at < 160; at += 15) {
       jvms.run(node, at, at + 3);
-      jvms.fail(node, at + 3, "Bad disk");
+      jvms.fail(node, at + 3, exception, "Cannot start");
     }
   }
 
@@ -241,6 +245,51 @@ final class UnwatchedIncidentsTest {
         .containsExactly("failed-start store ended, no data");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 'store ended, no data;store 3 open, no data'", "2, store open"})
+  void aSharedFailedStartClosesUnlessOtherReplicasShareAnotherError(int others, String states) {
+    Jvms jvms = Jvms.ofReplicas();
+    jvms.run("store-0", 0, END);
+    for (int i = 1; i <= 2 + others; i++) {
+      failToStart(jvms, "store-" + i, i <= 2 ? "java.io.IOException" : "java.net.BindException");
+    }
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(260);
+
+    assertThat(backend.forget("store 1").forget("store 2").runUntil(CHANGE).states())
+        .filteredOn(each -> each.startsWith("failed-start"))
+        .map(each -> each.replace("failed-start ", ""))
+        .containsExactly(states.split(";"));
+  }
+
+  @Test
+  void aSharedHintStaysOpenIfOnlyOneOfItsReplicasIsForgotten() {
+    Jvms jvms = Jvms.ofReplicas().ofUnknownProgram();
+    for (String node : Jvms.ALL) {
+      jvms.run(node, 100, 103);
+      jvms.fail(node, 103, "Cannot start");
+    }
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(106).forget("store 1");
+
+    assertThat(backend.diagnosis().findings())
+        .filteredOn(each -> each.report().kind().equals("failed-start"))
+        .singleElement()
+        .matches(each -> each.report().isHint() && each.isOpen());
+  }
+
+  @Test
+  void forgettingReplicasAfterARestartClaimsNoRecovery() {
+    Jvms jvms = Jvms.ofReplicas();
+    jvms.run("store-0", 0, END);
+    List.of("store-1", "store-2").forEach(node -> failToStart(jvms, node));
+    jvms.run("store-1", 210, 213);
+    jvms.fail("store-1", 213, "Cannot start");
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(200).restartAt(201, data);
+
+    assertThat(backend.runUntil(CHANGE).states()).contains("failed-start store open");
+    assertThat(backend.forget("store 1").forget("store 2").runUntil(END).states())
+        .contains("failed-start store ended, no data");
+  }
+
   @Test
   void aCrashLoopStaysOpenAcrossARestartIfOnlyItsLabelIsIgnored() {
     assertThat(incidentsAfter(crashLoop(), 200, Way.RESTART, "ignore-services: \"*a\""))
@@ -260,6 +309,21 @@ final class UnwatchedIncidentsTest {
     assertThat(backend.reload(Scene.settings("ignore-kinds: deadlock")).runUntil(42).states())
         .contains("deadlock others ended, no data")
         .allMatch(each -> each.endsWith("ended, no data"));
+  }
+
+  @Test
+  void aSummaryStaysOpenAcrossARestartIfAnIgnoredPatternMatchesItsName() {
+    Jvms jvms = new Jvms();
+    for (int i = 0; i < 700; i++) {
+      for (int at = 4; at <= 12; at += 4) {
+        jvms.failedStart("importer-" + i + " a", "launch-" + i, at).add();
+      }
+    }
+    LiveBackend backend = new LiveBackend(jvms.scene.spans()).runUntil(15);
+
+    assertThat(backend.states()).contains("failed-start others open");
+    backend.restartAt(16, data, Scene.settings("ignore-services: \"o*\""));
+    assertThat(backend.runUntil(20).states()).contains("failed-start others open");
   }
 
   @Test

@@ -61,6 +61,15 @@ final class EvidenceFindings {
     }
   }
 
+  /** Whether the current clues would confirm a failed start of the whole service. */
+  static boolean sharesFailedStart(ServiceEvidence service, Reporter reporter, long now) {
+    EvidenceFindings findings = new EvidenceFindings(reporter, service, now);
+    FindingKey shared = service.findingKey(KindNames.FAILED_START);
+    boolean takesHints = findings.isConfirmedByHints(shared);
+    return findings.groups(service.nodes().stream(), it -> takesHints || it.mayCause()).stream()
+        .anyMatch(same -> findings.keyOf(same).equals(shared));
+  }
+
   /** The groups of clues, the heaviest first. */
   private List<List<Clue>> groups(Stream<NodeEvidence> nodes, Predicate<Clue> isWanted) {
     List<List<Clue>> groups =
@@ -124,13 +133,17 @@ final class EvidenceFindings {
     for (List<Clue> same : groups(service.nodes().stream(), isHint)) {
       FindingKey key = keyOf(same);
       if (reporter.isOpen(key)) {
-        if (reporter.find(key).orElseThrow().isHint() || reporter.alertsOnHints(key)) {
+        if (isConfirmedByHints(key)) {
           report(key, same, Confidence.POSSIBLE);
         }
       } else if (!withNewFinding.contains(same.get(0).node())) {
         report(key, same, Confidence.POSSIBLE);
       }
     }
+  }
+
+  private boolean isConfirmedByHints(FindingKey key) {
+    return reporter.find(key).filter(it -> it.isHint() || reporter.alertsOnHints(key)).isPresent();
   }
 
   /** A hint that has joined an open incident would otherwise end while its evidence goes on. */

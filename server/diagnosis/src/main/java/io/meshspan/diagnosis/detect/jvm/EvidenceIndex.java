@@ -178,18 +178,20 @@ public final class EvidenceIndex {
 
   /** Forgets the named nodes that are away, so that their failed starts do not alert again. */
   public void forget(MeshId mesh, Set<String> names, long now) {
-    List<ServiceEvidence> failing = services().stream().filter(this::failsToStart).toList();
-    removeIf(it -> it.isAway() && it.service().mesh().equals(mesh) && names.contains(it.name()));
-    // Healthy replicas count as a source, so an expiry would claim a recovery.
-    failing.stream()
-        .filter(each -> !failsToStart(each))
+    List<NodeEvidence> gone =
+        nodes.values().stream()
+            .filter(it -> it.isAway() && it.service().mesh().equals(mesh))
+            .filter(it -> names.contains(it.name()))
+            .toList();
+    removeIf(gone::contains);
+    // Close the shared finding: healthy replicas are a source, so an expiry would claim a recovery.
+    gone.stream()
+        .filter(
+            it -> it.reportable().stream().map(Clue::kind).anyMatch(KindNames.FAILED_START::equals))
+        .map(NodeEvidence::service)
+        .distinct()
+        .filter(each -> !EvidenceFindings.sharesFailedStart(each, reporter, now))
         .forEach(each -> reporter.abandon(each.findingKey(KindNames.FAILED_START), now));
-  }
-
-  private boolean failsToStart(ServiceEvidence service) {
-    return service.nodes().stream()
-        .flatMap(each -> each.reportable().stream())
-        .anyMatch(each -> each.kind().equals(KindNames.FAILED_START));
   }
 
   public long withUnwatchedResources() {

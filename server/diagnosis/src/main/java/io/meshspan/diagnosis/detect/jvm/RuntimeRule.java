@@ -87,6 +87,7 @@ public final class RuntimeRule implements Rule {
     Subject subject = key.subjects().get(0);
     return subject instanceof Subject.OfNode node
         ? !node.isMember() && reporter.settings().ignoresService(node.name().split(" ", 2)[0])
-        : reporter.settings().ignoresService(subject.text());
+        : subject instanceof Subject.OfService
+            && reporter.settings().ignoresService(subject.text());
   }
 }
