@@ -640,7 +640,7 @@
                     <property name="sources" location="${maven.multiModuleProjectDirectory}/.mvn/summary"/>
                     <property name="classes" location="${maven.multiModuleProjectDirectory}/target/summary"/>
                     <mkdir dir="${classes}"/>
-                    <javac srcdir="${sources}" destdir="${classes}" includeantruntime="false" encoding="UTF-8"/>
+                    <javac srcdir="${sources}" destdir="${classes}" release="${maven.compiler.release}" includeantruntime="false" encoding="UTF-8"/>
                     <taskdef name="skipped-tests" classname="SkippedTests" classpath="${classes}"/>
                     <skipped-tests/>
                   </target>
