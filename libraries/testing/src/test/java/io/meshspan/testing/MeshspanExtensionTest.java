@@ -3,6 +3,9 @@ package io.meshspan.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectIteration;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
+import static org.junit.platform.testkit.engine.EventConditions.finishedSuccessfully;
 import static org.junit.platform.testkit.engine.EventConditions.finishedWithFailure;
 import static org.junit.platform.testkit.engine.TestExecutionResultConditions.instanceOf;
 
@@ -14,14 +17,19 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Event;
 import org.junit.platform.testkit.engine.Events;
 
 class MeshspanExtensionTest {
@@ -123,25 +131,39 @@ class MeshspanExtensionTest {
 
   @Test
   void parallelTestsAreIsolated() {
-    run(EachItsOwn.class).assertStatistics(stats -> stats.started(2).succeeded(2));
+    assertThat(runTogether(selectMethod(EachItsOwn.class, "seesOneSpan"), 2))
+        .haveExactly(2, finishedSuccessfully());
   }
 
   @Test
   void parallelTestsWithASharedExtensionFail() {
-    run(Shared.class)
-        .assertThatEvents()
+    assertThat(runTogether(selectMethod(Shared.class, "waits"), 3))
         .haveExactly(2, finishedWithFailure(instanceOf(ExtensionConfigurationException.class)));
   }
 
   @Test
   void theGlobalOpenTelemetryIsUsedByOneTestAtATime() {
-    run(Global.class).assertStatistics(stats -> stats.started(4).succeeded(4));
+    run(selectClass(Global.class)).assertStatistics(stats -> stats.started(4).succeeded(4));
     assertThat(GlobalOpenTelemetry.isSet()).isFalse();
   }
 
-  private static Events run(Class<?> tests) {
+  /**
+   * Gives each repetition a thread, since JUnit's pool may leave one queued while another waits.
+   */
+  private static List<Event> runTogether(DiscoverySelector test, int repetitions) {
+    List<CompletableFuture<Events>> runs =
+        IntStream.range(0, repetitions)
+            .mapToObj(i -> selectIteration(test, i))
+            .map(
+                each ->
+                    CompletableFuture.supplyAsync(() -> run(each), it -> new Thread(it).start()))
+            .toList();
+    return runs.stream().flatMap(each -> each.join().stream()).toList();
+  }
+
+  private static Events run(DiscoverySelector tests) {
     return EngineTestKit.engine("junit-jupiter")
-        .selectors(selectClass(tests))
+        .selectors(tests)
         .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
         .configurationParameter("junit.jupiter.execution.parallel.mode.default", "concurrent")
         .configurationParameter("junit.jupiter.execution.parallel.config.strategy", "fixed")
