@@ -26,7 +26,7 @@ final class Jvms {
     return jvms;
   }
 
-  /** Its program is no known server, so the first failed starts are only hints. */
+  /** Its program is not a known server, so the first failed starts are only hints. */
   Jvms ofUnknownProgram() {
     processKind = "";
     return this;

@@ -261,6 +261,26 @@ final class UnwatchedIncidentsTest {
         .containsExactly(states.split(";"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 1", "false, 4", "true, 4"})
+  void hintsThatDoNotConfirmASharedFailedStartLetItClose(boolean alertsOnHints, int starts) {
+    Jvms jvms = Jvms.ofReplicas().ofUnknownProgram();
+    jvms.run("store-0", 0, END);
+    List.of("store-1", "store-2").forEach(node -> failToStart(jvms, node));
+    for (int i = 0; i <= starts; i++) {
+      String node = i < starts ? "store-3" : "store-4";
+      jvms.run(node, 160 + 5 * i, 163 + 5 * i);
+      jvms.fail(node, 163 + 5 * i, "java.net.BindException", "Cannot start");
+    }
+    String rules = alertsOnHints ? "rules: [{kind: failed-start, alert: true}]" : "";
+    LiveBackend backend =
+        new LiveBackend(jvms.scene.spans()).reload(Scene.settings(rules)).runUntil(200);
+
+    assertThat(backend.states()).contains("failed-start store open");
+    assertThat(backend.forget("store 1").forget("store 2").runUntil(CHANGE).states())
+        .contains("failed-start store ended, no data");
+  }
+
   @Test
   void aSharedHintStaysOpenIfOnlyOneOfItsReplicasIsForgotten() {
     Jvms jvms = Jvms.ofReplicas().ofUnknownProgram();

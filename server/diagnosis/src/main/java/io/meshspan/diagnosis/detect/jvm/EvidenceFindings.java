@@ -61,13 +61,18 @@ final class EvidenceFindings {
     }
   }
 
-  /** Whether the current clues would confirm a failed start of the whole service. */
+  /** Whether the current clues would confirm the service's shared failed start. */
   static boolean sharesFailedStart(ServiceEvidence service, Reporter reporter, long now) {
     EvidenceFindings findings = new EvidenceFindings(reporter, service, now);
     FindingKey shared = service.findingKey(KindNames.FAILED_START);
-    boolean takesHints = findings.isConfirmedByHints(shared);
-    return findings.groups(service.nodes().stream(), it -> takesHints || it.mayCause()).stream()
-        .anyMatch(same -> findings.keyOf(same).equals(shared));
+    return findings.hasGroupFor(shared, Clue.Severity.ALERT)
+        || (findings.isConfirmedByHints(shared)
+            && findings.hasGroupFor(shared, Clue.Severity.HINT));
+  }
+
+  private boolean hasGroupFor(FindingKey key, Clue.Severity severity) {
+    return groups(service.nodes().stream(), it -> it.severity() == severity).stream()
+        .anyMatch(same -> keyOf(same).equals(key));
   }
 
   /** The groups of clues, the heaviest first. */

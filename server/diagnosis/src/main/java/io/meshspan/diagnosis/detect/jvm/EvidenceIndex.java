@@ -184,7 +184,7 @@ public final class EvidenceIndex {
             .filter(it -> names.contains(it.name()))
             .toList();
     removeIf(gone::contains);
-    // Close the shared finding: healthy replicas are a source, so an expiry would claim a recovery.
+    // Healthy replicas keep sending, so an expiry of the shared finding would claim a recovery.
     gone.stream()
         .filter(
             it -> it.reportable().stream().map(Clue::kind).anyMatch(KindNames.FAILED_START::equals))
