@@ -69,7 +69,8 @@ final class CallScorer {
       boolean isServed = served != null;
       return new ScoredRequest.Call(
           callee,
-          call.target == null ? "" : call.target.address(),
+          // Tens of thousands of recent calls have the same few addresses.
+          call.target == null ? "" : call.target.address().intern(),
           isServed ? served.name : stats == null ? call.name : stats.name,
           call.start,
           call.end,
