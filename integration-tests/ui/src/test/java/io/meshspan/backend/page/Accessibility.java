@@ -20,13 +20,19 @@ final class Accessibility {
                 Map.of("expression", new String(axe.readAllBytes(), StandardCharsets.UTF_8)));
       }
     }
+    // Text that fades in has no contrast at first. One script ends the animations and starts axe,
+    // so that the page cannot add another in between.
     return (List<?>)
-        chromium
-            .driver()
-            .executeAsyncScript(
-                """
-        axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']})
-          .then(({violations}) => arguments[0](violations.map(({id, nodes}) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`)));
+        person.ask(
+            """
+        (async () => {
+          const roots = [document, ...all(document, '*').flatMap(element => element.shadowRoot ?? [])];
+          for (const animation of roots.flatMap(root => root.getAnimations())) {
+            if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
+          }
+          const {violations} = await axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'], resultTypes: ['violations']});
+          return violations.map(({id, nodes}) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
+        })()
         """);
   }
 }

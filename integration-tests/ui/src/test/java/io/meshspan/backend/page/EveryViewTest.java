@@ -111,6 +111,7 @@ class EveryViewTest {
     chromium.clearCache();
     person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
     person.sees(text);
+    person.seesNothingLoading();
     assertThat(violations()).isEmpty();
     ViewSize.assertWithinLimit(person);
 
@@ -156,6 +157,15 @@ class EveryViewTest {
     person.does("all(document, 'h1')[0].style.color = '#ddd'");
 
     assertThat(violations()).singleElement().asString().startsWith("color-contrast");
+  }
+
+  @Test
+  void theCheckSeesTextThatFadesInWithItsFinalContrast() throws IOException {
+    person.opens("/health");
+    person.sees("Oldest span");
+    person.does("all(document, 'h1')[0].animate({opacity: [0.2, 1]}, 200).pause()");
+
+    assertThat(violations()).isEmpty();
   }
 
   private List<?> violations() throws IOException {

@@ -131,6 +131,15 @@ final class Person {
     }
   }
 
+  /** The panels of a view load one by one, and some import their modules only then. */
+  void seesNothingLoading() {
+    waits(
+        """
+        all(document, 'page-state[kind=loading], [role=progressbar]').length === 0
+          && !all(document, '[role=status]').some(status => /^\\s*Loading/.test(status.textContent))
+        """);
+  }
+
   void goesBack() {
     driver.navigate().back();
   }
