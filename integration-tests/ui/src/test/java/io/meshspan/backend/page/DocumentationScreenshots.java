@@ -171,9 +171,8 @@ final class DocumentationScreenshots {
   }
 
   private void take(String name) throws IOException {
-    person.waits(
-        "all(document, '[role=progressbar], .loading').length === 0"
-            + " && all(document, 'nav a').length > 4");
+    person.waits("all(document, 'nav a').length > 4");
+    person.seesNothingLoading();
     person.seesNoMore("Loading the");
     byte[] picture = FewColours.of(chromium.driver().getScreenshotAs(OutputType.BYTES));
     assertThat(picture).hasSizeLessThan(MOST_BYTES);

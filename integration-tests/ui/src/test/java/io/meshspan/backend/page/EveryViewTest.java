@@ -55,11 +55,12 @@ class EveryViewTest {
     page.close();
   }
 
+  /** Each path, and texts of its panels that may load without a placeholder. */
   static Stream<Arguments> views() {
     String trace = "/trace/" + RecordedFaults.write(135);
     return Stream.concat(
         Stream.of(
-            arguments("/", "Newest requests"),
+            arguments("/", "Newest requests; Services in this time range"),
             arguments("/traces?limit=5", "Limited to the newest 5"),
             arguments("/traces?limit=20&by=name", "median"),
             arguments("/incidents", "Autonomic loop failing"),
@@ -106,11 +107,11 @@ class EveryViewTest {
 
   @ParameterizedTest
   @MethodSource("views")
-  void aViewIsSmallAndAccessibleInLightAndAt390PixelsInDark(String path, String text)
+  void aViewIsSmallAndAccessibleInLightAndAt390PixelsInDark(String path, String texts)
       throws IOException {
     chromium.clearCache();
     person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
-    person.sees(text);
+    Stream.of(texts.split("; ")).forEach(person::sees);
     person.seesNothingLoading();
     assertThat(violations()).isEmpty();
     ViewSize.assertWithinLimit(person);

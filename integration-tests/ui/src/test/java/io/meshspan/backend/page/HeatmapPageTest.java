@@ -152,6 +152,6 @@ class HeatmapPageTest {
             .formatted(now - 3_600_000_000_000L, now));
 
     person.sees("21 traces");
-    assertThat((String) person.ask("all(document, 'a.root')[0].href")).contains(outlier.traceId());
+    person.waits("all(document, 'a.root')[0].href.includes('" + outlier.traceId() + "')");
   }
 }
