@@ -78,7 +78,7 @@ class BehindProxyTest {
       Person person = personAt(nginx);
       for (Arguments view : EveryViewTest.views().toList()) {
         person.opens((String) view.get()[0]);
-        person.sees((String) view.get()[1]);
+        EveryViewTest.seesAllPanels(person, (String) view.get()[1]);
         assertThat(
                 (List<?>)
                     person.ask(

@@ -60,7 +60,7 @@ class EveryViewTest {
     String trace = "/trace/" + RecordedFaults.write(135);
     return Stream.concat(
         Stream.of(
-            arguments("/", "Newest requests; Services in this time range"),
+            arguments("/", "Newest requests; Service map"),
             arguments("/traces?limit=5", "Limited to the newest 5"),
             arguments("/traces?limit=20&by=name", "median"),
             arguments("/incidents", "Autonomic loop failing"),
@@ -99,6 +99,11 @@ class EveryViewTest {
             .map(family -> arguments("/protocols/" + family, "A mark opens its trace")));
   }
 
+  static void seesAllPanels(Person person, String texts) {
+    Stream.of(texts.split("; ")).forEach(person::sees);
+    person.seesNothingLoading();
+  }
+
   @BeforeAll
   void openAnIncident() throws Exception {
     chromium.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(2));
@@ -111,8 +116,7 @@ class EveryViewTest {
       throws IOException {
     chromium.clearCache();
     person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
-    Stream.of(texts.split("; ")).forEach(person::sees);
-    person.seesNothingLoading();
+    seesAllPanels(person, texts);
     assertThat(violations()).isEmpty();
     ViewSize.assertWithinLimit(person);
 
