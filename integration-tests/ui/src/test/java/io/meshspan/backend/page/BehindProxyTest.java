@@ -78,7 +78,7 @@ class BehindProxyTest {
       Person person = personAt(nginx);
       for (Arguments view : EveryViewTest.views().toList()) {
         person.opens((String) view.get()[0]);
-        EveryViewTest.seesAllPanels(person, (String) view.get()[1]);
+        EveryViewTest.seesLoadedView(person, (String) view.get()[1]);
         assertThat(
                 (List<?>)
                     person.ask(

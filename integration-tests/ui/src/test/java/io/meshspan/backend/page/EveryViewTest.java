@@ -55,7 +55,7 @@ class EveryViewTest {
     page.close();
   }
 
-  /** Each path, and texts of its panels that may load without a placeholder. */
+  /** Each path, and the texts to wait for, separated by semicolons. */
   static Stream<Arguments> views() {
     String trace = "/trace/" + RecordedFaults.write(135);
     return Stream.concat(
@@ -99,7 +99,7 @@ class EveryViewTest {
             .map(family -> arguments("/protocols/" + family, "A mark opens its trace")));
   }
 
-  static void seesAllPanels(Person person, String texts) {
+  static void seesLoadedView(Person person, String texts) {
     Stream.of(texts.split("; ")).forEach(person::sees);
     person.seesNothingLoading();
   }
@@ -116,7 +116,7 @@ class EveryViewTest {
       throws IOException {
     chromium.clearCache();
     person.opens(path + (path.contains("?") ? "&" : "?") + "live=off");
-    seesAllPanels(person, texts);
+    seesLoadedView(person, texts);
     assertThat(violations()).isEmpty();
     ViewSize.assertWithinLimit(person);
 

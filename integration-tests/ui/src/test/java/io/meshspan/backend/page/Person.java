@@ -131,7 +131,7 @@ final class Person {
     }
   }
 
-  /** The panels of a view load one by one, and some import their modules only then. */
+  /** Waits until no placeholder or progress bar is left. Panels load separately. */
   void seesNothingLoading() {
     waits(
         """
