@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.detect.requests.graph.BaselinesJson;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -203,7 +204,7 @@ public final class Diagnosis {
       rules.apply(current);
     }
     if (nodes.nodesInGracePeriod() > 0) {
-      log.suspendExpiry(now);
+      log.suspendTimers(now);
     }
     rules.evaluate(now);
     return log.flush(now);
@@ -217,6 +218,15 @@ public final class Diagnosis {
     boolean isKnown = knows(mesh, node);
     watched.forget(mesh, node, evaluatedAt);
     return isKnown;
+  }
+
+  /**
+   * Closes a finding as the new normal, if it is {@link Finding#isAcceptable acceptable}.
+   *
+   * @param by the operator's name; not empty
+   */
+  public void accept(FindingKey findingKey, String by) {
+    log.accept(findingKey, by).ifPresent(each -> rules.accept(each.report(), evaluatedAt));
   }
 
   public boolean knows(MeshId mesh, String node) {

@@ -290,6 +290,11 @@ final class Rules {
     }
   }
 
+  /** Has the rules take the present level of an accepted finding as their baseline. */
+  void accept(FindingReport accepted, long now) {
+    rules.forEach(rule -> rule.accept(accepted, now), now);
+  }
+
   /** Processes spans that arrive at {@code now}. */
   public void observe(List<Span> received, long now) {
     List<Span> batch = LogSpans.without(received);

@@ -58,7 +58,7 @@ record WatchList(Nodes nodes, Rules rules, FindingLog log) {
 
   void closeIgnoredKinds(DiagnosisSettings settings, long now) {
     open(each -> settings.ignoredKinds().contains(each.kind()))
-        .forEach(each -> log.abandon(each.findingKey(), now));
+        .forEach(each -> log.unwatch(each.findingKey(), now));
   }
 
   /** Runs an action that forgets senders, and closes the findings that only they could show. */
@@ -67,7 +67,7 @@ record WatchList(Nodes nodes, Rules rules, FindingLog log) {
     forget.run();
     before.stream()
         .filter(isWatched(now).negate())
-        .forEach(it -> log.abandon(it.findingKey(), now));
+        .forEach(it -> log.unwatch(it.findingKey(), now));
   }
 
   /** A node that has shut down is no source, but its next start would end its findings. */

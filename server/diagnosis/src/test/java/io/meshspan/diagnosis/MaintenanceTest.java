@@ -100,7 +100,7 @@ final class MaintenanceTest {
       for (long now = 0; now < 15 * MINUTE; now += 10 * SECOND) {
         for (Fault each : faults) {
           if (each.report().since() < now && now < each.until()) {
-            log.report(each.report(), now, FindingLog.EXPIRY, now);
+            log.report(each.report(), now, FindingLog.HOLD, now);
           }
         }
         linker.link(now);

@@ -5,6 +5,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
@@ -32,7 +33,7 @@ public final class Findings {
         new FindingReport(
             topic, false, "Silent", since, Confidence.LIKELY, node + " is mute.", List.of());
     OptionalLong none = OptionalLong.empty();
-    return new Finding(id, report, since + 1, none, id, none, List.of(), false);
+    return new Finding(id, report, since + 1, FindingState.FIRING, id, none, List.of());
   }
 
   /** An open finding about a database, with a note. */
@@ -48,9 +49,10 @@ public final class Findings {
             confidence,
             "It is slow.",
             List.of(),
-            List.of(new Note(Note.Type.IMPACT, "All orders wait.")));
+            List.of(new Note(Note.Type.IMPACT, "All orders wait.")),
+            List.of());
     OptionalLong none = OptionalLong.empty();
-    return new Finding(id, report, SINCE + 1, none, id, none, List.of(), false);
+    return new Finding(id, report, SINCE + 1, FindingState.FIRING, id, none, List.of());
   }
 
   /** The same finding, now known to be a crash. */
@@ -61,7 +63,13 @@ public final class Findings {
         new FindingReport(
             topic, false, "Crashed", old.since(), Confidence.CERTAIN, "Dead.", List.of());
     return new Finding(
-        f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
+        f.id(),
+        report,
+        f.foundAt(),
+        FindingState.of(f.until(), OptionalLong.empty(), "", false),
+        f.incident(),
+        f.cause(),
+        List.of());
   }
 
   /** The same finding, with evidence from oslo that began a second earlier. */
@@ -81,9 +89,16 @@ public final class Findings {
             old.confidence(),
             old.sentence(),
             List.of(),
-            List.of(note));
+            List.of(note),
+            List.of());
     return new Finding(
-        f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), f.changes(), false);
+        f.id(),
+        report,
+        f.foundAt(),
+        FindingState.of(f.until(), OptionalLong.empty(), "", false),
+        f.incident(),
+        f.cause(),
+        f.changes());
   }
 
   /** An open, certain finding of a kind about a node. */
@@ -93,7 +108,7 @@ public final class Findings {
         new FindingReport(
             key, false, kind, SINCE, Confidence.CERTAIN, node + " has " + kind + ".", List.of());
     OptionalLong none = OptionalLong.empty();
-    return new Finding(id, report, SINCE + 1, none, id, none, List.of(), false);
+    return new Finding(id, report, SINCE + 1, FindingState.FIRING, id, none, List.of());
   }
 
   /** The same finding, with the culprit that an explainer has found. */
@@ -116,7 +131,13 @@ public final class Findings {
   private static Finding end(Finding f, boolean isWithdrawn) {
     OptionalLong until = OptionalLong.of(f.report().since() + 5_000_000_000L);
     return new Finding(
-        f.id(), f.report(), f.foundAt(), until, f.incident(), f.cause(), List.of(), isWithdrawn);
+        f.id(),
+        f.report(),
+        f.foundAt(),
+        FindingState.of(until, OptionalLong.empty(), "", isWithdrawn),
+        f.incident(),
+        f.cause(),
+        List.of());
   }
 
   public static Finding in(String mesh, Finding f) {
@@ -126,12 +147,24 @@ public final class Findings {
         new FindingReport(
             key, false, old.title(), old.since(), old.confidence(), old.sentence(), List.of());
     return new Finding(
-        f.id(), report, f.foundAt(), f.until(), f.incident(), f.cause(), List.of(), false);
+        f.id(),
+        report,
+        f.foundAt(),
+        FindingState.of(f.until(), OptionalLong.empty(), "", false),
+        f.incident(),
+        f.cause(),
+        List.of());
   }
 
   public static Finding causedBy(Finding f, Finding cause) {
     OptionalLong id = OptionalLong.of(cause.id());
     return new Finding(
-        f.id(), f.report(), f.foundAt(), f.until(), cause.incident(), id, List.of(), false);
+        f.id(),
+        f.report(),
+        f.foundAt(),
+        FindingState.of(f.until(), OptionalLong.empty(), "", false),
+        cause.incident(),
+        id,
+        List.of());
   }
 }

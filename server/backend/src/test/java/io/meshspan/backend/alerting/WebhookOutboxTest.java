@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Severity;
 import io.meshspan.store.model.TraceId;
@@ -82,11 +83,10 @@ final class WebhookOutboxTest {
             1,
             oslo.report(),
             oslo.foundAt(),
-            oslo.until(),
+            FindingState.of(oslo.until(), OptionalLong.empty(), "", false),
             1,
             oslo.cause(),
-            List.of(start),
-            false));
+            List.of(start)));
 
     assertThat(posts().get(0).path("text").asText()).contains(" Before: oslo started.");
   }

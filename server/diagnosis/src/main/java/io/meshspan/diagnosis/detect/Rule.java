@@ -41,6 +41,9 @@ public interface Rule {
   /** Restores a finding that was open in an earlier run of the backend. */
   default void restore(FindingReport open, long now) {}
 
+  /** Takes the present level as the baseline, if an operator has accepted one of its findings. */
+  default void accept(FindingReport accepted, long now) {}
+
   /**
    * Returns true if the rule compares nodes with each other. Such a rule is not evaluated while
    * spans are delayed, because it would blame the wrong nodes.
@@ -49,7 +52,7 @@ public interface Rule {
     return false;
   }
 
-  /** Reports and ends findings. Called twice a second. */
+  /** Reports faults, and answers for its open findings. Called twice a second. */
   default void evaluate(long now) {}
 
   /** What keeps it from firing, and has a sentence of its own. */

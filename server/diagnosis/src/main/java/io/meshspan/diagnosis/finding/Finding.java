@@ -10,43 +10,47 @@ import java.util.stream.Stream;
  *
  * @param id counts from 1
  * @param foundAt when it was first reported
- * @param until empty while it is open
  * @param incident the id of the incident's first finding
  * @param cause the id of the finding that explains this one
  * @param changes related changes shortly before it began
- * @param isWithdrawn whether late spans disproved it; it is then ended and removed
- * @param noDataSince since when its source has been silent. If the finding has ended, nothing
- *     showed a recovery.
  */
 public record Finding(
     long id,
     FindingReport report,
     long foundAt,
-    OptionalLong until,
+    FindingState state,
     long incident,
     OptionalLong cause,
-    List<Change> changes,
-    boolean isWithdrawn,
-    OptionalLong noDataSince) {
+    List<Change> changes) {
   public Finding {
     changes = List.copyOf(changes);
   }
 
-  /** Creates a finding whose source sends data. */
-  public Finding(
-      long id,
-      FindingReport report,
-      long foundAt,
-      OptionalLong until,
-      long incident,
-      OptionalLong cause,
-      List<Change> changes,
-      boolean isWithdrawn) {
-    this(id, report, foundAt, until, incident, cause, changes, isWithdrawn, OptionalLong.empty());
+  public boolean isOpen() {
+    return state.isOpen();
   }
 
-  public boolean isOpen() {
-    return until.isEmpty();
+  /** Empty while it is open. */
+  public OptionalLong until() {
+    return state.until();
+  }
+
+  /** Since when it is unverified. If it has ended, nothing showed a recovery. */
+  public OptionalLong noDataSince() {
+    return state.noDataSince();
+  }
+
+  /** Whether late spans disproved it; it is then ended and removed. */
+  public boolean isWithdrawn() {
+    return state.phase() == FindingState.Phase.WITHDRAWN;
+  }
+
+  /** Whether an operator may accept it: it deviates from a baseline, or nothing verifies it. */
+  public boolean isAcceptable() {
+    return isOpen()
+        && !report.findingKey().isAboutSilence()
+        && (noDataSince().isPresent()
+            || report.criteria().stream().anyMatch(Criterion::isBaseline));
   }
 
   /** Whether it is not silenced, and has no cause whose alert would stand for it. */
@@ -70,30 +74,20 @@ public record Finding(
   }
 
   Finding reportedAs(FindingReport newer) {
-    OptionalLong none = OptionalLong.empty();
-    return new Finding(
-        id, newer, foundAt, none, incident, cause, changes, false, isOpen() ? noDataSince : none);
+    return new Finding(id, newer, foundAt, state, incident, cause, changes);
   }
 
-  Finding withNoDataSince(OptionalLong time) {
-    return new Finding(id, report, foundAt, until, incident, cause, changes, false, time);
+  /** It never ends before it began. */
+  Finding after(FindingState.Event event, long at, String by) {
+    long time = event == FindingState.Event.UNKNOWN ? at : Math.max(at, report.since());
+    return new Finding(id, report, foundAt, state.after(event, time, by), incident, cause, changes);
   }
 
   Finding after(List<Change> others) {
-    return new Finding(id, report, foundAt, until, incident, cause, others, false, noDataSince);
-  }
-
-  Finding endedAt(long time) {
-    OptionalLong end = OptionalLong.of(Math.max(time, report.since()));
-    return new Finding(id, report, foundAt, end, incident, cause, changes, false, noDataSince);
-  }
-
-  Finding withdrawn() {
-    OptionalLong end = OptionalLong.of(until.orElse(report.since()));
-    return new Finding(id, report, foundAt, end, incident, cause, changes, true);
+    return new Finding(id, report, foundAt, state, incident, cause, others);
   }
 
   Finding inIncident(long other, OptionalLong newCause) {
-    return new Finding(id, report, foundAt, until, other, newCause, changes, false, noDataSince);
+    return new Finding(id, report, foundAt, state, other, newCause, changes);
   }
 }

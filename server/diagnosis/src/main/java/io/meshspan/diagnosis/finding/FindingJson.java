@@ -51,6 +51,16 @@ public final class FindingJson {
     json.putArray("about").addAll(report.subjects().stream().map(SubjectJson::write).toList());
     json.putArray("evidence").addAll(report.evidence().stream().map(FindingJson::write).toList());
     report.notes().forEach(each -> json.withArray("notes").add(write(each)));
+    for (Criterion each : report.criteria()) {
+      json.withArray("criteria")
+          .addObject()
+          .put("node", each.node())
+          .put("name", each.name())
+          .put(each.isBaseline() ? "baseline" : "value", each.value());
+    }
+    if (!finding.state().acceptedBy().isEmpty()) {
+      json.put("acceptedBy", finding.state().acceptedBy());
+    }
     return finding.isWithdrawn() ? json.put("withdrawn", true) : json;
   }
 
@@ -87,14 +97,16 @@ public final class FindingJson {
         json.required("id").asLong(),
         report(json),
         nanos(json.required("foundAt")),
-        optionalTime(json, "until"),
+        FindingState.of(
+            optionalTime(json, "until"),
+            optionalTime(json, "noDataSince"),
+            json.path("acceptedBy").asText(),
+            json.path("withdrawn").asBoolean()),
         json.required("incident").asLong(),
         json.hasNonNull("cause")
             ? OptionalLong.of(json.get("cause").asLong())
             : OptionalLong.empty(),
-        json.path("changes").valueStream().map(FindingJson::change).toList(),
-        json.path("withdrawn").asBoolean(),
-        optionalTime(json, "noDataSince"));
+        json.path("changes").valueStream().map(FindingJson::change).toList());
   }
 
   private static OptionalLong optionalTime(JsonNode json, String field) {
@@ -119,7 +131,16 @@ public final class FindingJson {
         json.has("evidence")
             ? json.get("evidence").valueStream().map(FindingJson::spanRef).toList()
             : json.path("traces").valueStream().map(id -> SpanRef.of(trace(id))).toList(),
-        json.path("notes").valueStream().map(FindingJson::note).toList());
+        json.path("notes").valueStream().map(FindingJson::note).toList(),
+        json.path("criteria").valueStream().map(FindingJson::criterion).toList());
+  }
+
+  private static Criterion criterion(JsonNode json) {
+    return new Criterion(
+        json.path("node").asText(),
+        json.path("name").asText(),
+        json.path(json.has("baseline") ? "baseline" : "value").asText(),
+        json.has("baseline"));
   }
 
   private static Note note(JsonNode json) {

@@ -4,6 +4,8 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.FindingState.Event;
+import io.meshspan.diagnosis.finding.Sources.Source;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.node.MeshId;
@@ -24,12 +26,18 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * The open and recent findings. A report opens or confirms a finding. It ends when a rule ends it,
- * or when it is no longer reported. Not thread-safe.
+ * The open and recent findings. A report opens or confirms a finding, and its rule's answers end
+ * it; see {@link FindingState}. Not thread-safe.
  */
 public final class FindingLog {
-  /** How long a finding stays open after its last report, unless its rule sets another time. */
-  public static final long EXPIRY = 20 * SECOND;
+  /** How long a subject must be seen healthy, unless its rule sets another time. */
+  public static final long HOLD = 20 * SECOND;
+
+  /** A source is silent only after tens of seconds, and may have a hundred nodes. */
+  private static final long SOURCES_INTERVAL = 2 * SECOND;
+
+  /** Rules trust a node's last status for up to 35 s. */
+  private static final long MAX_ECHO = 45 * SECOND;
 
   private static final int MAX_FINDINGS = 1_000;
 
@@ -43,7 +51,7 @@ public final class FindingLog {
   private final RecentChanges changes;
   private final Overflow overflow = new Overflow();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
-  private final Map<FindingKey, Open> open = new HashMap<>();
+  private final Map<FindingKey, Verification> open = new HashMap<>();
   private final Map<FindingKey, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
@@ -60,17 +68,13 @@ public final class FindingLog {
 
   private final CauseLinks links = new CauseLinks(all, this::put);
   private final Quotas quotas = new Quotas();
-  private final Recoveries recoveries = new Recoveries();
+  private Sources sources = (report, now) -> Optional.empty();
   private Function<FindingKey, Priority> priorities = any -> Priority.DEFAULT;
-
-  /** No finding expires before this time. */
-  private long nextExpiry = Long.MAX_VALUE;
 
   private long lastId;
   private long suspendedAt = NEVER;
   private long flushedAt = NEVER;
-
-  private record Open(long id, long lastSeen, long expiresAt) {}
+  private long sourcesAt = NEVER;
 
   /**
    * Creates an empty log.
@@ -84,9 +88,9 @@ public final class FindingLog {
     this.onDropped = onDropped;
   }
 
-  /** From now on, an alert does not expire while its source is silent. */
+  /** From now on, an alert is unverified while its source is silent. */
   public void setSources(Sources sources) {
-    recoveries.setSources(sources);
+    this.sources = sources;
   }
 
   /** Applies to each finding from its next report. */
@@ -94,16 +98,14 @@ public final class FindingLog {
     this.priorities = priorities;
   }
 
-  /** Adds the findings of an earlier run. Open ones expire unless a rule confirms them in time. */
+  /** Adds the findings of an earlier run. Their rules must verify the open ones. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
       all.put(each.id(), each);
       latestIds.put(keyOf(each), each.id());
       lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
-        // A finding without data gets its time once its source is back.
-        long wait = each.noDataSince().isPresent() ? 0 : Recoveries.confirmationTime(each);
-        putOpen(keyOf(each), new Open(each.id(), savedAt, now + wait));
+        putOpen(keyOf(each), Verification.restored(each, savedAt, now));
       }
     }
   }
@@ -115,11 +117,10 @@ public final class FindingLog {
    */
   public void adopt(List<Finding> published, long evaluatedAt, long now) {
     FindingMerger merger = new FindingMerger(published, findings(), evaluatedAt);
-    Map<FindingKey, Open> confirmed = Map.copyOf(open);
+    Map<FindingKey, Verification> confirmed = Map.copyOf(open);
     all.clear();
     confirmed.keySet().forEach(this::removeOpen);
     links.forgetNewAlerts();
-    nextExpiry = NEVER;
     latestIds.clear();
     updated.clear();
     withdrawn.clear();
@@ -128,8 +129,9 @@ public final class FindingLog {
     restore(merger.findings(), Math.min(evaluatedAt, now), now);
     open.replaceAll(
         (key, restored) -> {
-          Open own = confirmed.get(key);
-          return own == null ? restored : new Open(restored.id(), own.lastSeen(), own.expiresAt());
+          Verification own = confirmed.getOrDefault(key, restored);
+          own.id = restored.id;
+          return own;
         });
     ownSince.putAll(merger.ownSince());
     updated.addAll(merger.addedIds());
@@ -140,8 +142,8 @@ public final class FindingLog {
     return finding.report().since() == since || Objects.equals(ownSince.get(finding.id()), since);
   }
 
-  /** Keeps findings from expiring while spans are delayed, since rules cannot confirm them. */
-  public void suspendExpiry(long now) {
+  /** Stops the timers of findings while spans are delayed, since rules cannot answer. */
+  public void suspendTimers(long now) {
     suspendedAt = now;
   }
 
@@ -152,35 +154,58 @@ public final class FindingLog {
   /**
    * Opens a finding, or updates the open one with this key.
    *
-   * @param lastSeen when the fault was last seen; the finding's end if it expires
-   * @param keepFor how long it stays open without another report
+   * @param lastSeen when the fault was last seen; the finding's end, unless its rule knows better
+   * @param hold how long its subject must be seen healthy before it is resolved
    */
-  public void report(FindingReport report, long lastSeen, long keepFor, long now) {
+  public void report(FindingReport report, long lastSeen, long hold, long now) {
     FindingKey key = report.findingKey().stable();
-    Open known = open.get(key);
-    if (known == null
-        && latest(key).filter(it -> recoveries.isEcho(report, lastSeen, it, now)).isPresent()) {
+    Verification known = open.get(key);
+    if (known == null && latest(key).filter(it -> isEcho(report, lastSeen, it, now)).isPresent()) {
       return;
     }
     if (known == null && !makeRoomFor(report)) {
-      fold(report, lastSeen, now + keepFor);
+      fold(report, lastSeen, now + hold);
       return;
     }
     overflow.remove(key);
     Optional<Finding> earlier =
-        known != null ? Optional.of(all.get(known.id())) : continued(report, lastSeen);
+        known != null ? Optional.of(all.get(known.id)) : continued(report, lastSeen);
     long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
-    putOpen(key, new Open(id, lastSeen, now + keepFor));
-    recoveries.onConfirmed(all.get(id), now);
+    Verification verification = known != null ? known : new Verification(id);
+    verification.onReport(lastSeen, hold, now);
+    if (!verification.isSourceSilent()) {
+      apply(all.get(id), Event.FAULTY, now, "");
+    }
+    putOpen(key, verification);
     if (!report.isHint() && earlier.map(each -> each.report().isHint()).orElse(true)) {
       links.onNewAlert(id);
     }
   }
 
-  private void putOpen(FindingKey key, Open state) {
-    open.put(key, state);
-    quotas.put(claimOf(state.id(), all.get(state.id()).report()));
-    nextExpiry = Math.min(nextExpiry, state.expiresAt());
+  /** Whether a report repeats, from its rule's memory, a finding that was closed without proof. */
+  private boolean isEcho(FindingReport report, long lastSeen, Finding earlier, long now) {
+    long closedAt = earlier.until().orElse(NEVER);
+    return earlier.state().phase() != FindingState.Phase.RESOLVED
+        && report.since() <= closedAt
+        && lastSeen <= closedAt + MAX_ECHO
+        && !report.findingKey().isAboutSilence()
+        && sources.of(report, now).map(Source::isSilent).orElse(true);
+  }
+
+  /** Every change of a finding's state passes through here. */
+  private void apply(Finding finding, Event event, long at, String by) {
+    Finding next = finding.after(event, at, by);
+    if (!next.state().equals(finding.state())) {
+      put(next);
+      if (!next.isOpen()) {
+        removeOpen(keyOf(next));
+      }
+    }
+  }
+
+  private void putOpen(FindingKey key, Verification verification) {
+    open.put(key, verification);
+    quotas.put(claimOf(verification.id, all.get(verification.id).report()));
   }
 
   private void removeOpen(FindingKey key) {
@@ -202,7 +227,7 @@ public final class FindingLog {
     Optional<Finding> displaced = quotas.displacedBy(claim).flatMap(this::findOpen);
     displaced.ifPresent(
         each -> {
-          fold(each.report(), endOf(each), open.get(keyOf(each)).expiresAt());
+          fold(each.report(), endOf(each), open.get(keyOf(each)).holdsUntil());
           withdraw(each);
         });
     return displaced.isPresent();
@@ -243,7 +268,7 @@ public final class FindingLog {
             each ->
                 report.findingKey().isAbsence()
                     ? beganAt(each, report.since())
-                    : each.until().orElse(0) > Math.max(report.since(), lastSeen - EXPIRY));
+                    : each.until().orElse(0) > Math.max(report.since(), lastSeen - HOLD));
   }
 
   /** Returns the latest finding with this key, with its end and its cause. */
@@ -259,8 +284,8 @@ public final class FindingLog {
     latest(report.findingKey())
         .ifPresent(each -> rememberAlert(each.report(), each.until().orElse(now)));
     latestIds.put(report.findingKey().stable(), id);
-    OptionalLong none = OptionalLong.empty();
-    put(new Finding(id, report, now, none, incident, none, changes.before(report), false));
+    List<Change> before = changes.before(report);
+    put(new Finding(id, report, now, FindingState.FIRING, incident, OptionalLong.empty(), before));
     if (all.size() > MAX_FINDINGS) {
       Quotas.toEvict(all.values()).ifPresent(this::evict);
     }
@@ -292,9 +317,7 @@ public final class FindingLog {
     FindingReport old = finding.report();
     FindingReport merged = report.after(old);
     all.put(finding.id(), finding.reportedAs(merged));
-    if (!finding.isOpen()
-        || !old.findingKey().equals(merged.findingKey())
-        || old.confidence() != merged.confidence()) {
+    if (!old.findingKey().equals(merged.findingKey()) || old.confidence() != merged.confidence()) {
       put(all.get(finding.id()));
     }
     return finding.id();
@@ -319,72 +342,66 @@ public final class FindingLog {
 
   /** Lets the next report with the wide key continue an open finding, which so keeps its alert. */
   public void widen(FindingKey narrow, FindingKey wide) {
-    Open known = open.get(narrow);
+    Verification known = open.get(narrow);
     if (known != null && !isOpen(wide)) {
       removeOpen(narrow);
       latestIds.remove(narrow);
-      latestIds.put(wide, known.id());
-      Finding finding = all.get(known.id());
+      latestIds.put(wide, known.id);
+      Finding finding = all.get(known.id);
       put(finding.reportedAs(finding.report().about(wide)));
       putOpen(wide, known);
     }
   }
 
-  /** Ends a finding, if it is open. */
-  public void end(FindingKey findingKey, long at) {
-    overflow.remove(findingKey);
-    Open ended = open.get(findingKey.stable());
-    if (ended != null) {
-      removeOpen(findingKey.stable());
-      put(all.get(ended.id()).endedAt(at));
+  /** Takes a rule's answer about a finding, if it is open. */
+  public void answer(FindingKey findingKey, Health health, long now) {
+    if (health.answer() == Health.Answer.RECOVERED || health.answer() == Health.Answer.GONE) {
+      overflow.remove(findingKey);
+    }
+    Verification verification = open.get(findingKey.stable());
+    if (verification != null) {
+      Finding finding = all.get(verification.id);
+      verification
+          .onAnswer(health, finding, now)
+          .ifPresent(step -> apply(finding, step.event(), step.at(), ""));
     }
   }
 
-  /**
-   * Ends a finding, if it is open, at the time at which its fault was last seen. While expiry is
-   * suspended or its source is silent, that happens later, unless it is reported again.
-   */
+  public void end(FindingKey findingKey, long at) {
+    answer(findingKey, Health.recovered(Long.MAX_VALUE, at), at);
+  }
+
   public void expire(FindingKey findingKey) {
-    overflow.remove(findingKey);
-    Open known = open.get(findingKey.stable());
-    if (known == null) {
-      return;
-    }
-    // An absence expires because spans arrive. Other findings expire because none do.
-    long dueAt = Math.min(known.expiresAt(), flushedAt);
-    if (findingKey.isAbsence()
-        || (suspendedAt == NEVER && recoveries.mayEnd(all.get(known.id()), dueAt, flushedAt))) {
-      end(findingKey, known.lastSeen());
-    } else if (dueAt != known.expiresAt()) {
-      putOpen(findingKey.stable(), new Open(known.id(), known.lastSeen(), dueAt));
-    }
+    findOpen(findingKey)
+        .filter(it -> findingKey.isAbsence() || suspendedAt == NEVER)
+        .filter(
+            it ->
+                it.report().isHint()
+                    || findingKey.isAboutSilence()
+                    || sources
+                        .of(it.report(), flushedAt)
+                        .map(source -> !source.isSilent() && source.lastSeenAt() >= flushedAt)
+                        .orElse(true))
+        .ifPresent(it -> end(findingKey, NEVER));
   }
 
   /** Whether a sender is known whose spans would show that this fault has ended. */
   public boolean hasSource(FindingReport report, long now) {
-    return recoveries.hasSource(report, now);
+    return sources.of(report, now).isPresent();
   }
 
-  /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
-  public void abandon(FindingKey findingKey, long at) {
+  /** Closes a finding that the operator no longer watches, if it is open. */
+  public void unwatch(FindingKey findingKey, long at) {
     overflow.removeSummary(findingKey);
-    findOpen(findingKey)
-        .filter(each -> each.noDataSince().isEmpty())
-        .ifPresent(
-            each -> {
-              long since = findingKey.isAboutSilence() ? each.report().since() : at;
-              put(each.withNoDataSince(OptionalLong.of(since)));
-            });
-    end(findingKey, at);
+    overflow.remove(findingKey);
+    findOpen(findingKey).ifPresent(each -> apply(each, Event.UNWATCHED, at, ""));
   }
 
-  /** Extends a finding's expiry, if it is open. */
-  public void keep(FindingKey findingKey, long now) {
-    FindingKey key = findingKey.stable();
-    Open known = open.get(key);
-    if (known != null) {
-      putOpen(key, new Open(known.id(), now, Math.max(known.expiresAt(), now + EXPIRY)));
-    }
+  /** Closes a finding as the new normal. Returns empty unless it is open and acceptable. */
+  public Optional<Finding> accept(FindingKey findingKey, String by) {
+    Optional<Finding> accepted = findOpen(findingKey).filter(Finding::isAcceptable);
+    accepted.ifPresent(each -> apply(each, Event.ACCEPTED, endOf(each), by));
+    return accepted;
   }
 
   /**
@@ -399,7 +416,7 @@ public final class FindingLog {
   private void withdraw(Finding finding) {
     removeOpen(keyOf(finding));
     remove(finding);
-    withdrawn.add(finding.withdrawn());
+    withdrawn.add(finding.after(Event.DISPROVED, NEVER, ""));
     links.release(finding.id());
   }
 
@@ -409,7 +426,18 @@ public final class FindingLog {
 
   /** The open findings. */
   public Stream<Finding> open() {
-    return open.values().stream().map(each -> all.get(each.id()));
+    return open.values().stream().map(each -> all.get(each.id));
+  }
+
+  /** Returns the open findings of some kinds, without the summaries of folded alerts. */
+  public List<FindingReport> openOf(Predicate<String> isKind) {
+    return open.isEmpty()
+        ? List.of()
+        : open()
+            .filter(each -> isKind.test(each.report().kind()) && !Overflow.isSummary(keyOf(each)))
+            .sorted(Comparator.comparingLong(Finding::id))
+            .map(Finding::report)
+            .toList();
   }
 
   /** Returns the open findings of a mesh, in the order in which they were found. */
@@ -434,7 +462,7 @@ public final class FindingLog {
   }
 
   public Optional<Finding> findOpen(FindingKey findingKey) {
-    return Optional.ofNullable(open.get(findingKey.stable())).map(each -> all.get(each.id()));
+    return Optional.ofNullable(open.get(findingKey.stable())).map(each -> all.get(each.id));
   }
 
   /** Replaces the notes of some types of a finding, if it is open. Its cause stays. */
@@ -478,7 +506,7 @@ public final class FindingLog {
   }
 
   /**
-   * Ends findings without recent reports.
+   * Applies the timers of the open findings.
    *
    * @return the findings that began, ended or were withdrawn, or got another kind, confidence or
    *     incident
@@ -487,18 +515,13 @@ public final class FindingLog {
     flushedAt = now;
     recurred.forEach(this::separateIfUnrelated);
     recurred.clear();
-    recoveries.update(open(), this::put, now);
     overflow.summaries(now).forEach(it -> report(it.report(), it.lastSeen(), 5 * SECOND, now));
-    if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > EXPIRY) {
+    if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > HOLD) {
       suspendedAt = NEVER; // the rules have had time to report again
     }
-    if (suspendedAt == NEVER && nextExpiry < now) {
-      open.keySet().stream()
-          .filter(key -> open.get(key).expiresAt() < now)
-          .toList()
-          .forEach(this::expire);
-      nextExpiry = open.values().stream().mapToLong(Open::expiresAt).min().orElse(Long.MAX_VALUE);
-    }
+    boolean areSourcesDue = now - sourcesAt >= SOURCES_INTERVAL;
+    sourcesAt = areSourcesDue ? now : sourcesAt;
+    open().toList().forEach(each -> onTime(each, areSourcesDue, now));
     links.forgetNewAlerts();
     if (updated.isEmpty() && withdrawn.isEmpty()) {
       return List.of();
@@ -511,9 +534,29 @@ public final class FindingLog {
     return changed;
   }
 
+  private void onTime(Finding finding, boolean isSourceDue, long now) {
+    FindingReport report = finding.report();
+    FindingKey key = keyOf(finding);
+    Verification verification = open.get(key);
+    if (isSourceDue && !report.isHint() && !key.isAboutSilence()) {
+      verification.setSource(sources.of(report, now));
+    }
+    if (suspendedAt == NEVER && Unconverted.contains(report.kind()) && !Overflow.isSummary(key)) {
+      Optional<Source> source = key.isAboutSilence() ? Optional.empty() : sources.of(report, now);
+      answer(key, Health.healthy(Math.min(now, source.map(Source::lastSeenAt).orElse(now))), now);
+    }
+    if (Overflow.isSummary(key) && now > verification.holdsUntil()) {
+      answer(key, Health.GONE, now); // no rule verifies the alerts that it stands for
+    } else if (suspendedAt == NEVER || verification.isSourceSilent()) {
+      verification
+          .onTime(finding, now)
+          .ifPresent(step -> apply(all.get(finding.id()), step.event(), step.at(), ""));
+    }
+  }
+
   /** When a finding's fault ended or was last seen. */
   public long endOf(Finding finding) {
-    return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen());
+    return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen);
   }
 
   /** All findings, oldest first. */

@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.finding;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.finding.FindingState.Event;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,8 +91,11 @@ final class FindingMerger {
     ownSince.put(published.id(), own.report().since());
     if (published.isOpen()) {
       boolean hasRecovered = !own.isOpen() && !unproven.contains(own.incident());
+      String by = own.state().acceptedBy();
+      Event end = by.isEmpty() ? Event.HEALTHY : Event.ACCEPTED;
       merged.put(
-          published.id(), hasRecovered ? published.endedAt(own.until().getAsLong()) : published);
+          published.id(),
+          hasRecovered ? published.after(end, own.until().getAsLong(), by) : published);
     }
   }
 
@@ -108,12 +112,10 @@ final class FindingMerger {
             id,
             own.report(),
             own.foundAt(),
-            own.until(),
+            own.state(),
             incidents.computeIfAbsent(own.incident(), first -> newIds.getOrDefault(first, id)),
             cause == null ? OptionalLong.empty() : OptionalLong.of(cause),
-            own.changes(),
-            false,
-            own.noDataSince()));
+            own.changes()));
   }
 
   /** Oldest first. */

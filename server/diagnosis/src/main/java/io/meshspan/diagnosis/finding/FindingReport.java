@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param namesMesh whether subjects are shown with their mesh, because there are several
  * @param title the title of its kind
  * @param sentence contains no time of day, which would depend on the reader's time zone
+ * @param criteria what must recover; those of all its reports, the latest last
  */
 public record FindingReport(
     FindingKey findingKey,
@@ -26,9 +27,11 @@ public record FindingReport(
     Confidence confidence,
     String sentence,
     List<SpanRef> evidence,
-    List<Note> notes) {
+    List<Note> notes,
+    List<Criterion> criteria) {
   private static final int MAX_SENTENCE = 500;
   private static final int MAX_EVIDENCE = 5;
+  private static final int MAX_CRITERIA = 100;
 
   public FindingReport {
     sentence = Texts.shortened(sentence, MAX_SENTENCE);
@@ -36,9 +39,12 @@ public record FindingReport(
     evidence.forEach(each -> byTrace.putIfAbsent(each.trace(), each));
     evidence = byTrace.values().stream().limit(MAX_EVIDENCE).toList();
     notes = List.copyOf(notes);
+    Map<List<String>, Criterion> byName = new LinkedHashMap<>();
+    criteria.forEach(each -> byName.put(List.of(each.node(), each.name()), each));
+    criteria = byName.values().stream().skip(Math.max(0, byName.size() - MAX_CRITERIA)).toList();
   }
 
-  /** Creates a report without notes. */
+  /** Creates a report without notes and criteria. */
   public FindingReport(
       FindingKey findingKey,
       boolean namesMesh,
@@ -47,7 +53,7 @@ public record FindingReport(
       Confidence confidence,
       String sentence,
       List<SpanRef> evidence) {
-    this(findingKey, namesMesh, title, since, confidence, sentence, evidence, List.of());
+    this(findingKey, namesMesh, title, since, confidence, sentence, evidence, List.of(), List.of());
   }
 
   /** Replaces the notes of some types. The cause and the evidence come first. */
@@ -61,11 +67,12 @@ public record FindingReport(
                     .thenComparing(each -> each.type() != Note.Type.EVIDENCE))
             .toList();
     return new FindingReport(
-        findingKey, namesMesh, title, since, confidence, sentence, evidence, all);
+        findingKey, namesMesh, title, since, confidence, sentence, evidence, all, criteria);
   }
 
   FindingReport about(FindingKey other) {
-    return new FindingReport(other, namesMesh, title, since, confidence, sentence, List.of());
+    return new FindingReport(
+        other, namesMesh, title, since, confidence, sentence, List.of(), List.of(), criteria);
   }
 
   public String kind() {
@@ -116,6 +123,7 @@ public record FindingReport(
             : confidence,
         sentence,
         Stream.concat(old.evidence.stream(), evidence.stream()).toList(),
-        old.notes);
+        old.notes,
+        Stream.concat(old.criteria.stream(), criteria.stream()).toList());
   }
 }

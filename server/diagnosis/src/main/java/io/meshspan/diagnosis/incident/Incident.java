@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -27,7 +28,9 @@ public record Incident(long id, List<Finding> findings) {
   public enum State {
     OPEN,
     RESOLVED,
-    /** Its sources are silent, so nothing shows whether it is over. */
+    /** An operator has accepted its fault as the new normal. */
+    ACCEPTED,
+    /** Nothing shows whether it is over. It may be open and unverified, or closed. */
     NO_DATA;
 
     /** For example {@code no data}. */
@@ -126,12 +129,23 @@ public record Incident(long id, List<Finding> findings) {
   public State state() {
     List<Finding> open = decisive().stream().filter(Finding::isOpen).toList();
     if (open.isEmpty()) {
+      if (acceptedBy().isPresent()) {
+        return State.ACCEPTED;
+      }
       boolean isUnproven = root().noDataSince().isPresent() || last().noDataSince().isPresent();
       return isUnproven ? State.NO_DATA : State.RESOLVED;
     }
     return open.stream().anyMatch(each -> each.noDataSince().isEmpty())
         ? State.OPEN
         : State.NO_DATA;
+  }
+
+  /** Who has accepted one of its faults as the new normal. */
+  public Optional<String> acceptedBy() {
+    return Stream.concat(Stream.of(root()), current(findings))
+        .map(each -> each.state().acceptedBy())
+        .filter(each -> !each.isEmpty())
+        .findFirst();
   }
 
   private Finding last() {

@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.Note;
@@ -26,10 +27,14 @@ import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
-/** The detectors' interface to the finding log. Findings are looked up by key only. */
+/**
+ * The detectors' interface to the finding log. A rule reports a fault, and answers for it until it
+ * has ended.
+ */
 public final class Reporter {
   private static final int MAX_WAITING = 10_000;
 
@@ -101,24 +106,44 @@ public final class Reporter {
     return topology;
   }
 
-  /** Opens or confirms a finding, which expires after {@link FindingLog#EXPIRY}. */
+  /** Opens or confirms a finding, with the default hold time. */
   public void report(Detection detection, long now) {
-    report(detection, FindingLog.EXPIRY, now);
+    report(detection, FindingLog.HOLD, now);
   }
 
-  /** Opens or confirms a finding, and keeps it open for this long without another report. */
-  public void report(Detection detection, long keepFor, long now) {
-    reportOf(detection, keepFor, now)
-        .ifPresent(report -> log.report(report, detection.lastSeen(), keepFor, now));
+  /**
+   * Opens or confirms a finding.
+   *
+   * @param hold how long its subject must be seen healthy before it is resolved. A hint ends after
+   *     this time without a report.
+   */
+  public void report(Detection detection, long hold, long now) {
+    reportOf(detection, hold, now)
+        .ifPresent(report -> log.report(report, detection.lastSeen(), hold, now));
+  }
+
+  /** Says whether the fault of a finding goes on, if that is open. */
+  public void answer(FindingKey findingKey, Health health, long now) {
+    log.answer(findingKey, health, now);
+  }
+
+  /** Answers for each open finding of a kind, also if an earlier run of the backend opened it. */
+  public void verify(String kind, Function<FindingReport, Health> check, long now) {
+    open(kind).forEach(each -> answer(each.findingKey(), check.apply(each), now));
+  }
+
+  /** The open findings of a kind, oldest first. */
+  public List<FindingReport> open(String kind) {
+    return log.openOf(kind::equals);
   }
 
   /**
    * Reports a finding beyond a rule's own limit. An alert is folded into the summary of its kind,
    * and a hint is dropped and counted.
    */
-  public void fold(Detection detection, long keepFor, long now) {
-    reportOf(detection, keepFor, now)
-        .ifPresent(report -> log.fold(report, detection.lastSeen(), now + keepFor));
+  public void fold(Detection detection, long hold, long now) {
+    reportOf(detection, hold, now)
+        .ifPresent(report -> log.fold(report, detection.lastSeen(), now + hold));
   }
 
   /** Counts something that a limit has dropped, and that has no blind spot of its own. */
@@ -135,7 +160,7 @@ public final class Reporter {
   }
 
   /** Empty if the settings ignore the finding, or let it wait. */
-  private Optional<FindingReport> reportOf(Detection detection, long keepFor, long now) {
+  private Optional<FindingReport> reportOf(Detection detection, long hold, long now) {
     FindingKey findingKey = detection.findingKey();
     if (settings.ignoredKinds().contains(findingKey.kind())) {
       log.latest(findingKey) // it may have been reported with another kind
@@ -143,7 +168,7 @@ public final class Reporter {
           .ifPresent(each -> log.withdraw(findingKey, detection.since()));
       return Optional.empty();
     }
-    if (mustWait(detection, keepFor, now)) {
+    if (mustWait(detection, hold, now)) {
       return Optional.empty();
     }
 
@@ -156,7 +181,9 @@ public final class Reporter {
             detection.since(),
             isRaised ? Confidence.LIKELY : detection.confidence(),
             detection.statement().text(),
-            detection.evidence()));
+            detection.evidence(),
+            List.of(),
+            detection.criteria()));
   }
 
   /** Whether the operator wants an alert also if this finding is only a hint. */
@@ -165,7 +192,7 @@ public final class Reporter {
   }
 
   /** Applies the operator's duration to a kind whose rule has none of its own. */
-  private boolean mustWait(Detection detection, long keepFor, long now) {
+  private boolean mustWait(Detection detection, long hold, long now) {
     FindingKey key = detection.findingKey().stable();
     FindingKind kind = kinds.get(detection.findingKey().kind());
     Limits limits = limits(detection.findingKey());
@@ -180,7 +207,7 @@ public final class Reporter {
       waiting.remove(key);
     }
     Episode<Long> episode = waiting.getOrAdd(key, any -> new Episode<>(detection.since()), now);
-    episode.add(now + keepFor, detection.lastSeen(), (double) (now + keepFor), limits);
+    episode.add(now + hold, detection.lastSeen(), (double) (now + hold), limits);
     return !episode.hasLasted(limits);
   }
 
@@ -200,12 +227,12 @@ public final class Reporter {
 
   /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
   public void abandon(FindingKey findingKey, long at) {
-    log.abandon(findingKey, at);
+    log.unwatch(findingKey, at);
   }
 
   /** Extends a finding's expiry, if it is open. */
   public void keep(FindingKey findingKey, long now) {
-    log.keep(findingKey, now);
+    log.answer(findingKey, Health.FAULTY, now);
   }
 
   /** Extends the expiry of all findings in a mesh that cannot be observed at present. */

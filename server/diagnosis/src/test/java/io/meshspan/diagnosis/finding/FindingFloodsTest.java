@@ -27,7 +27,7 @@ final class FindingFloodsTest {
     log.report(
         new FindingReport(key, false, "", now, confidence, "", List.of()),
         now,
-        FindingLog.EXPIRY,
+        FindingLog.HOLD,
         now);
     return key;
   }
@@ -68,7 +68,8 @@ final class FindingFloodsTest {
   void aFlappingFindingCausesNoChurnInAFlood(int meshes, Confidence confidence) {
     for (int round = 0; round < 5; round++) {
       flood(meshes, confidence);
-      log.end(report(key("eu", "kill", "oslo"), Confidence.CERTAIN), now);
+      log.answer(
+          report(key("eu", "kill", "oslo"), Confidence.CERTAIN), Health.recovered(now, now), now);
       List<Finding> changed = log.flush(now);
       now += SECOND;
 
@@ -82,10 +83,11 @@ final class FindingFloodsTest {
   @CsvSource({"POSSIBLE, empty-group", "CERTAIN, kill"})
   void aFloodLeavesEndedAlertsInTheHistory(Confidence confidence, String kind) {
     FindingKey alert = report(key("m0", kind, "important"), Confidence.LIKELY);
-    log.end(alert, now);
+    log.answer(alert, Health.recovered(now, now), now);
 
     for (int i = 0; i < 1_100; i++) {
-      log.end(report(key("m0", "empty-group", "g" + i), confidence), now);
+      log.answer(
+          report(key("m0", "empty-group", "g" + i), confidence), Health.recovered(now, now), now);
     }
 
     assertThat(log.latest(alert)).isPresent();
@@ -118,7 +120,7 @@ final class FindingFloodsTest {
   @Test
   void aLaterHintDoesNotEraseAnAlert() {
     FindingKey key = report(key("eu", "empty-group", "billing"), Confidence.LIKELY);
-    log.end(key, now + SECOND);
+    log.answer(key, Health.recovered(now + SECOND, now + SECOND), now + SECOND);
     now += 100 * SECOND;
 
     report(key, Confidence.POSSIBLE);
@@ -169,7 +171,7 @@ final class FindingFloodsTest {
     unused = log.flush(now);
     assertThat(log.findings()).hasSize(451);
 
-    keys.forEach(key -> log.end(key, now));
+    keys.forEach(key -> log.answer(key, Health.recovered(now, now), now));
     unused = log.flush(now + 10 * SECOND);
 
     assertThat(log.open()).isEmpty();

@@ -24,14 +24,14 @@ final class FindingLogTest {
         new FindingReport(
             findingKey(kind), false, "", since * SECOND, Confidence.LIKELY, "", List.of()),
         now * SECOND,
-        FindingLog.EXPIRY,
+        FindingLog.HOLD,
         now * SECOND);
   }
 
   @Test
   void aFindingThatEndedByALateSpanGoesOn() {
     report("partition", 100, 103);
-    log.end(findingKey("partition"), 105 * SECOND);
+    log.answer(findingKey("partition"), Health.recovered(105 * SECOND, 105 * SECOND), 105 * SECOND);
     var unused = log.flush(105 * SECOND);
     report("partition", 104, 108);
 
@@ -45,7 +45,7 @@ final class FindingLogTest {
   @CsvSource({"partition, 106", "pause, 104"})
   void aFaultAfterARecoveryIsAnotherFindingOfTheIncident(String kind, int since) {
     report(kind, 100, 103);
-    log.end(findingKey(kind), 105 * SECOND);
+    log.answer(findingKey(kind), Health.recovered(105 * SECOND, 105 * SECOND), 105 * SECOND);
     report(kind, since, 110);
 
     assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 1L);
@@ -57,7 +57,7 @@ final class FindingLogTest {
     FindingKey key = findingKey("slow-service");
     report(key.kind(), 100, 103);
     log.setCause(key, Optional.of(new Note(Note.Type.CAUSE, "A lock is held for 2 s.")));
-    log.end(key, 105 * SECOND);
+    log.answer(key, Health.recovered(105 * SECOND, 105 * SECOND), 105 * SECOND);
     var unused = log.flush(105 * SECOND);
 
     report(key.kind(), 130, 133);

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.FindingJson;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Severity;
 import io.meshspan.diagnosis.finding.Subject;
@@ -60,10 +61,18 @@ final class IncidentDescriberTest {
     /** As another backend, or the next run, reads it. */
     Finding stored() {
       FindingReport report =
-          new FindingReport(key, false, "", 0, confidence, "Finding " + id + ".", List.of(), notes);
+          new FindingReport(
+              key, false, "", 0, confidence, "Finding " + id + ".", List.of(), notes, List.of());
       return FindingJson.read(
           FindingJson.write(
-              new Finding(id, report, 0, until, 1, cause, List.of(), false, noDataSince)));
+              new Finding(
+                  id,
+                  report,
+                  0,
+                  FindingState.of(until, noDataSince, "", false),
+                  1,
+                  cause,
+                  List.of())));
     }
   }
 

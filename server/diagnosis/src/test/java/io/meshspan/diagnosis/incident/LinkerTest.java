@@ -10,6 +10,7 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.topology.Place;
@@ -55,14 +56,14 @@ final class LinkerTest {
   }
 
   private void evaluate(int now) {
-    ongoing.forEach(each -> log.report(each, now * SECOND, FindingLog.EXPIRY, now * SECOND));
+    ongoing.forEach(each -> log.report(each, now * SECOND, FindingLog.HOLD, now * SECOND));
     linker.link(now * SECOND);
     var unused = log.flush(now * SECOND);
   }
 
   private void end(FindingKey key, int at) {
     ongoing.removeIf(each -> each.findingKey().equals(key));
-    log.end(key, at * SECOND);
+    log.answer(key, Health.recovered(at * SECOND, at * SECOND), at * SECOND);
   }
 
   private List<FindingKey> roots() {
@@ -221,7 +222,7 @@ final class LinkerTest {
     find(onCluster("no-leader"), 100, 105);
 
     for (long now = 106; now < 130; now++) {
-      log.report(late, (now - 30) * SECOND, FindingLog.EXPIRY, now * SECOND);
+      log.report(late, (now - 30) * SECOND, FindingLog.HOLD, now * SECOND);
       evaluate((int) now);
     }
 

@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.score.FaultPair.Outcome;
 import io.meshspan.diagnosis.score.Scorecard.Notice;
@@ -60,7 +61,14 @@ final class ScoreboardTest {
     FindingReport report =
         new FindingReport(key, false, "Pause", Playback.START, confidence, sentence, List.of());
     OptionalLong cause = id == incident ? OptionalLong.empty() : OptionalLong.of(incident);
-    return new Finding(id, report, Playback.START, until, incident, cause, List.of(), false);
+    return new Finding(
+        id,
+        report,
+        Playback.START,
+        FindingState.of(until, OptionalLong.empty(), "", false),
+        incident,
+        cause,
+        List.of());
   }
 
   private void at(double second, Finding... findings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.backend.alerting.Findings;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.SpanStore;
@@ -36,11 +37,10 @@ final class IncidentTimelineTest {
             1,
             silent.report(),
             SINCE,
-            silent.until(),
+            FindingState.of(silent.until(), OptionalLong.empty(), "", false),
             1,
             silent.cause(),
-            List.of(new Change(startedAt, "oslo", "oslo started.", trace)),
-            false);
+            List.of(new Change(startedAt, "oslo", "oslo started.", trace)));
     Finding effect =
         Findings.ended(Findings.causedBy(Findings.silent(2, "lima", SINCE + Times.SECOND), cause));
     List<Finding> all =

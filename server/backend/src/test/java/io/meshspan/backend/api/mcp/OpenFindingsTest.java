@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.query.services.Component;
 import io.meshspan.store.node.MeshId;
@@ -31,11 +32,10 @@ final class OpenFindingsTest {
         since,
         report,
         since,
-        OptionalLong.of(since + 100),
+        FindingState.of(OptionalLong.of(since + 100), OptionalLong.empty(), "", false),
         since,
         OptionalLong.empty(),
-        List.of(),
-        false);
+        List.of());
   }
 
   private List<Long> about(long at, Component.Type type, MeshId mesh, String name) {

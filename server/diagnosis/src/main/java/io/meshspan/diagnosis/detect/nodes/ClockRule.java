@@ -199,7 +199,7 @@ public final class ClockRule implements Rule {
     ChildSpan first = own.get(0).contact().child();
     ChildSpan last = own.get(own.size() - 1).contact().child();
     boolean isProven = own.stream().filter(each -> !each.isLate()).count() >= MIN_VIOLATIONS;
-    boolean isNew = now - last.arrivedAt() < FindingLog.EXPIRY / 2;
+    boolean isNew = now - last.arrivedAt() < FindingLog.HOLD / 2;
     if (isNew
         && (isProven || isSteady(own))
         && (peers.size() > 1 || now - first.arrivedAt() > WAIT)) {
@@ -216,7 +216,7 @@ public final class ClockRule implements Rule {
               (suspect.isBehind() ? Sentence.CLOCK_BEHIND : Sentence.CLOCK_AHEAD)
                   .with(node, Duration.ofNanos(skew), peers),
               evidence(own)),
-          Math.max(FindingLog.EXPIRY, 5 * interval),
+          Math.max(FindingLog.HOLD, 5 * interval),
           now);
     }
   }

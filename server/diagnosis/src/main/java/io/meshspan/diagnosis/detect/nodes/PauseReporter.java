@@ -1,7 +1,7 @@
 package io.meshspan.diagnosis.detect.nodes;
 
 import static io.meshspan.diagnosis.detect.nodes.Absence.PAUSE;
-import static io.meshspan.diagnosis.finding.FindingLog.EXPIRY;
+import static io.meshspan.diagnosis.finding.FindingLog.HOLD;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -101,7 +101,7 @@ public final class PauseReporter {
       // The finding of an absence stays open just long enough to get notes of what the node lacked.
       long since = wasMissed ? absence.since : pause.startEpochNanos();
       reporter.report(
-          detection(node, since, paused, List.of(pause)), wasMissed ? 8 * SECOND : EXPIRY, now);
+          detection(node, since, paused, List.of(pause)), wasMissed ? 8 * SECOND : HOLD, now);
     } else if (series.size() > 1 && total >= Math.max(minPause(), WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();
       Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);

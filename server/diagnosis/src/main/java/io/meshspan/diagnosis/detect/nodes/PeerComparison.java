@@ -122,7 +122,7 @@ final class PeerComparison {
             own.lastEnd,
             new Statement(template, key -> values.getOrDefault(key, "{" + key + "}")),
             own.evidence),
-        Math.max(FindingLog.EXPIRY, own.isReported ? Math.min(8 * own.interval, 10 * MINUTE) : 0),
+        Math.max(FindingLog.HOLD, own.isReported ? Math.min(8 * own.interval, 10 * MINUTE) : 0),
         now);
   }
 }

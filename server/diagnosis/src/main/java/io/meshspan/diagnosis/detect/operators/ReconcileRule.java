@@ -222,12 +222,12 @@ public final class ReconcileRule implements Rule {
       if (first.flatMap(reporter::find).filter(each -> !each.isHint()).isPresent()) {
         reporter.countDropped(); // its incident has an alert
       } else {
-        reporter.fold(detection, Math.max(FindingLog.EXPIRY, keepFor), now);
+        reporter.fold(detection, Math.max(FindingLog.HOLD, keepFor), now);
       }
       return;
     }
 
-    reporter.report(detection, Math.max(FindingLog.EXPIRY, keepFor), now);
+    reporter.report(detection, Math.max(FindingLog.HOLD, keepFor), now);
     if (isNew) {
       // Resources that fail together have their controller in common.
       List<Place> controller =

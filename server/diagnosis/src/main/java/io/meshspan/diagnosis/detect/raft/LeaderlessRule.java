@@ -85,7 +85,7 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
         group.isForming(now)
             && !reporter.isOpen(group.findingKey(SPLIT_VOTE))
             && !reporter.isOpen(group.findingKey(NO_LEADER));
-    if (isForming || failed.count < 2 || now - failed.lastAt > FindingLog.EXPIRY / 2) {
+    if (isForming || failed.count < 2 || now - failed.lastAt > FindingLog.HOLD / 2) {
       return;
     }
     Optional<Confidence> confidence = confidence(group, now);

@@ -115,7 +115,7 @@ public final class UnstableLeaderRule implements Rule, ElectionTracker.Listener 
                 group.name(), recent.size(), Duration.ofNanos(election.end() - since), winners),
             recent.stream().map(Election::span).toList()),
         Math.max(
-            FindingLog.EXPIRY,
+            FindingLog.HOLD,
             3 * (election.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1)),
         now);
   }

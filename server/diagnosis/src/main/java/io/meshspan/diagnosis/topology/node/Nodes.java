@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Sources;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.support.Attributes;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -437,6 +439,18 @@ public final class Nodes {
   /** Whether a mesh has a node of this name. */
   public Optional<Node> named(MeshId mesh, String name) {
     return directory.named(mesh, name);
+  }
+
+  /**
+   * Asks a node for the health of a finding. That is unknown while the node is expected but has not
+   * sent since the backend's start, and gone once it is forgotten or has expired.
+   */
+  public Health healthOf(MeshId mesh, String name, Function<Node, Health> check) {
+    return directory
+        .named(mesh, name)
+        .or(() -> watched.index().named(mesh, name))
+        .map(check)
+        .orElseGet(() -> expected.hasSender(mesh, name) ? Health.UNKNOWN : Health.GONE);
   }
 
   /** Whether a service's nodes are the members of a cluster. */

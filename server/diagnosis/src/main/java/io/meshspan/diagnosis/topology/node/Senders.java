@@ -203,6 +203,10 @@ public final class Senders {
     return services.values().stream();
   }
 
+  boolean hasSender(MeshId mesh, String name) {
+    return all().anyMatch(each -> each.mesh().equals(mesh) && each.hasSender(name));
+  }
+
   /** The services that are silent as a whole, those that stopped first at the front. */
   public List<SendingService> silent() {
     return silent;

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
@@ -59,11 +60,14 @@ final class SilencesTest {
         id,
         report("silent", node),
         nanos(foundAt),
-        until == 0 ? OptionalLong.empty() : OptionalLong.of(nanos(until)),
+        FindingState.of(
+            until == 0 ? OptionalLong.empty() : OptionalLong.of(nanos(until)),
+            OptionalLong.empty(),
+            "",
+            false),
         1,
         cause == 0 ? OptionalLong.empty() : OptionalLong.of(cause),
-        List.of(),
-        false);
+        List.of());
   }
 
   @ParameterizedTest
@@ -192,7 +196,8 @@ final class SilencesTest {
             List.of(new Subject.OfNode("node-2", true), new Subject.OfNode("node-3", true)));
     FindingReport report = new FindingReport(key, false, "", 0, Confidence.LIKELY, "", List.of());
     OptionalLong none = OptionalLong.empty();
-    List<Finding> findings = List.of(new Finding(1, report, 0, none, 1, none, List.of(), false));
+    List<Finding> findings =
+        List.of(new Finding(1, report, 0, FindingState.FIRING, 1, none, List.of()));
 
     var unused = openAt(10).add(NODE_2, at(1_000), "");
     assertThat(openAt(20).silencedBy(findings)).isEmpty();

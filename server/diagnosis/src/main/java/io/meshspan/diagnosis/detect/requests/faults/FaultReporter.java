@@ -160,7 +160,7 @@ public final class FaultReporter {
         new FaultCauses(impacts, fault -> observer.bottleneckOf(fault, now), orphanShare);
     for (ServiceFault fault : ordered.subList(listed, ordered.size())) {
       Confidence confidence = FaultConfidence.of(fault, new Impact(fault, degradations), causes);
-      reporter.fold(detectionOf(fault, confidence), FindingLog.EXPIRY, now);
+      reporter.fold(detectionOf(fault, confidence), FindingLog.HOLD, now);
     }
     Map<ServiceFault, FindingKey> findingKeys = new LinkedHashMap<>();
     impacts.forEach(

@@ -1,0 +1,16 @@
+package io.meshspan.diagnosis.finding;
+
+/**
+ * Something that must recover before a finding is resolved, such as a job or a pool. It is stored
+ * with the finding, so its rule can verify it after a restart. Absent texts are "".
+ *
+ * @param node the name of the node that must show the recovery
+ * @param name what must recover, in the rule's own terms
+ * @param value what the rule compares it with
+ * @param isBaseline whether the value was learned. An operator may then accept a new level.
+ */
+public record Criterion(String node, String name, String value, boolean isBaseline) {
+  public static Criterion of(String node, String name) {
+    return new Criterion(node, name, "", false);
+  }
+}
