@@ -236,7 +236,7 @@ public final class Diagnosis {
 
   /** Returns the node names of each mesh, as {@link #forget} expects them. */
   public SortedMap<MeshId, SortedSet<String>> nodeNames() {
-    return watched.names();
+    return watched.names(evaluatedAt);
   }
 
   /** The consumer groups that are still reported, with their lag. The result is a copy. */

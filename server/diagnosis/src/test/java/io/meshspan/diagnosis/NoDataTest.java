@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingMatcher;
+import io.meshspan.diagnosis.incident.Incident;
+import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -96,10 +102,69 @@ final class NoDataTest {
     LiveBackend backend = backend().runUntil(HOUR);
 
     assertThat(backend.states())
-        .containsExactlyInAnyOrder("no-data store@store-eu open", "no-data mesh open");
+        .map(each -> each.replaceAll("@\\S+", ""))
+        .containsExactlyInAnyOrder(
+            "no-data store open", "no-data cache open", "no-data mail open", "no-data search open");
     assertThat(backend.incidents()).isOne();
-    assertThat(backend.alerts())
-        .anyMatch(each -> each.report().sentence().contains("cache, mail and search (3 nodes)"));
+  }
+
+  /** {@code reports} stops at 40 s and returns at 400 s, and {@code payments} dies at 60 s. */
+  private LiveBackend twoSilentServices() {
+    for (String replica : List.of(" a", " b")) {
+      runServer("reports" + replica, 0, 40);
+      runServer("reports" + replica, 400, 900);
+      runServer("payments" + replica, 0, 60);
+      runServer("shop" + replica, 0, 900);
+    }
+    return backend().runUntil(200);
+  }
+
+  private List<String> unmuted(LiveBackend backend, FindingMatcher matcher) {
+    Clock clock = Clock.fixed(Instant.EPOCH.plusNanos(Scene.nanos(200)), ZoneOffset.UTC);
+    Silences silences = Silences.open(clock, Optional.empty());
+    var unused = silences.add(matcher, clock.instant().plusSeconds(HOUR), "");
+    var muted = silences.silencedBy(backend.alerts());
+    return Scene.names(
+        backend.alerts().stream().filter(it -> !muted.containsKey(it.id())).toList());
+  }
+
+  @Test
+  void aSilenceForOneServiceDoesNotMuteTheDeathOfAnother() {
+    LiveBackend backend = twoSilentServices();
+
+    assertThat(backend.incidents()).isOne();
+    assertThat(unmuted(backend, new FindingMatcher("no-data", "reports", "")))
+        .containsExactly("no-data payments");
+  }
+
+  @Test
+  void aSilenceForOneClusterDoesNotMuteTheDeathOfAnother() {
+    runCluster(0, 40);
+    List.of("cache a", "cache b").forEach(node -> runServer(node, 0, 60));
+
+    assertThat(unmuted(backend().runUntil(200), new FindingMatcher("", "", "store-eu")))
+        .singleElement()
+        .asString()
+        .startsWith("no-data cache");
+  }
+
+  @Test
+  void forgettingOneServiceLeavesTheAlertOfAnother() {
+    assertThat(twoSilentServices().forget("reports").runUntil(390).states())
+        .containsExactly("no-data reports ended, no data", "no-data payments open");
+  }
+
+  @Test
+  void forgettingAMeshClosesTheAlertsOfAllItsSilentServices() {
+    assertThat(twoSilentServices().forget("mesh").runUntil(390).states())
+        .containsExactly("no-data reports ended, no data", "no-data payments ended, no data");
+  }
+
+  @Test
+  void anIncidentNamesTheServiceThatIsStillSilent() {
+    assertThat(Incident.of(twoSilentServices().runUntil(500).alerts()))
+        .singleElement()
+        .matches(each -> each.rootCause().startsWith("No data from payments"));
   }
 
   @Test

@@ -169,10 +169,12 @@ final class SilentSourcesTest {
     LiveBackend backend = new LiveBackend(shop.scene.spans()).runUntil(2 * HOUR);
 
     assertThat(backend.states())
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             "failing-requests payments open, no data",
             "affected-service web open, no data",
-            "no-data mesh open");
+            "no-data payments open",
+            "no-data stock open",
+            "no-data web open");
   }
 
   @Test
@@ -183,7 +185,8 @@ final class SilentSourcesTest {
     shop.run(HOUR, HOUR + 400, 4);
     LiveBackend backend = new LiveBackend(shop.scene.spans()).runUntil(600).restartAt(700, data);
 
-    assertThat(backend.runUntil(HOUR + 20).states()).contains("failing-requests payments open");
+    assertThat(backend.runUntil(HOUR + 20).states())
+        .contains("failing-requests payments open, no data");
     assertThat(backend.runUntil(HOUR + 390).states()).allMatch(each -> each.endsWith(" ended"));
   }
 

@@ -44,7 +44,7 @@ public record FindingKey(MeshId mesh, String kind, List<Subject> subjects) {
   }
 
   /** Whether the fault is that a node or a whole source sends nothing. */
-  boolean isAboutSilence() {
+  public boolean isAboutSilence() {
     return isAbsence() || isLackOfData();
   }
 

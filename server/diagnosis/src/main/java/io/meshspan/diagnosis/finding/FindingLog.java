@@ -159,6 +159,9 @@ public final class FindingLog {
    */
   public void report(FindingReport report, long lastSeen, long hold, long now) {
     FindingKey key = report.findingKey().stable();
+    findOpen(key) // a process that pauses has been restarted
+        .filter(each -> isPauseAfterCrash(report, each))
+        .ifPresent(each -> apply(each, Event.HEALTHY, endOf(each), ""));
     Verification known = open.get(key);
     if (known == null && latest(key).filter(it -> isEcho(report, lastSeen, it, now)).isPresent()) {
       return;
@@ -194,7 +197,11 @@ public final class FindingLog {
 
   /** Every change of a finding's state passes through here. */
   private void apply(Finding finding, Event event, long at, String by) {
-    Finding next = finding.after(event, at, by);
+    // Of a node that sends nothing, there has been no data from the start.
+    boolean wasSilent = event == Event.UNWATCHED && keyOf(finding).isAboutSilence();
+    Finding next =
+        (wasSilent ? finding.after(Event.UNKNOWN, finding.report().since(), "") : finding)
+            .after(event, at, by);
     if (!next.state().equals(finding.state())) {
       put(next);
       if (!next.isOpen()) {
@@ -292,11 +299,18 @@ public final class FindingLog {
     return id;
   }
 
-  private static boolean isSameFault(Finding earlier, FindingReport report) {
-    boolean isCrashLoop =
-        earlier.report().kind().equals(KindNames.KILL) && !report.kind().equals(KindNames.PAUSE);
+  private boolean isSameFault(Finding earlier, FindingReport report) {
+    boolean isCrashLoop = earlier.report().kind().equals(KindNames.KILL);
     return earlier.cause().isEmpty()
+        && !isPauseAfterCrash(report, earlier)
         && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
+  }
+
+  /** Both have one key, since either may explain a silence. But they are different faults. */
+  private boolean isPauseAfterCrash(FindingReport report, Finding earlier) {
+    return report.kind().equals(KindNames.PAUSE)
+        && earlier.report().kind().equals(KindNames.KILL)
+        && report.since() > Math.max(endOf(earlier), earlier.report().since() + SECOND);
   }
 
   /** The same symptom may have another culprit, which is known only after the explainer has run. */
@@ -319,6 +333,12 @@ public final class FindingLog {
     all.put(finding.id(), finding.reportedAs(merged));
     if (!old.findingKey().equals(merged.findingKey()) || old.confidence() != merged.confidence()) {
       put(all.get(finding.id()));
+      if (finding.cause().isEmpty()
+          && all.values().stream()
+              .filter(each -> each.incident() == finding.incident() && each.id() != finding.id())
+              .anyMatch(each -> isPauseAfterCrash(merged, each))) {
+        links.unlink(finding); // its silence had looked like the next crash
+      }
     }
     return finding.id();
   }

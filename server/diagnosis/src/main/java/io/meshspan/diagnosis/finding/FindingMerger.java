@@ -84,19 +84,30 @@ final class FindingMerger {
 
   /**
    * Local findings come oldest first, so the latest one decides whether an open fault has ended.
-   * One that was closed without data shows no recovery, nor does the rest of its incident.
+   * One that was closed without data shows no recovery, nor does the rest of its incident. Nor does
+   * a hint, or one that has not seen all that must recover.
    */
   private void match(Finding own, Finding published) {
     newIds.put(own.id(), published.id());
     ownSince.put(published.id(), own.report().since());
     if (published.isOpen()) {
-      boolean hasRecovered = !own.isOpen() && !unproven.contains(own.incident());
+      boolean hasRecovered =
+          !own.isOpen()
+              && !unproven.contains(own.incident())
+              && (published.report().isHint() || !own.report().isHint())
+              && namesOf(own).containsAll(namesOf(published));
       String by = own.state().acceptedBy();
       Event end = by.isEmpty() ? Event.HEALTHY : Event.ACCEPTED;
       merged.put(
           published.id(),
           hasRecovered ? published.after(end, own.until().getAsLong(), by) : published);
     }
+  }
+
+  private static List<Criterion> namesOf(Finding finding) {
+    return finding.report().criteria().stream()
+        .map(it -> Criterion.of(it.node(), it.name()))
+        .toList();
   }
 
   /**

@@ -7,6 +7,9 @@ final class Unconverted {
   private Unconverted() {}
 
   static boolean contains(String kind) {
+    if (kind.equals("no-data") || kind.equals("some-kind")) {
+      return false;
+    }
     if (is(
         kind,
         "slow-service slow-calls slow-dependency failing-requests failing-dependency unanswered-calls queue-delay incomplete-requests affected-service stopped-job hanging-requests")) {

@@ -1,8 +1,10 @@
 package io.meshspan.diagnosis.incident;
 
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.support.Texts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -67,11 +69,21 @@ public record Incident(long id, List<Finding> findings) {
 
   /** The sentence that names the culprit, or else the symptom. */
   public String rootCause() {
-    return root()
-        .notes(Note.Type.CAUSE)
-        .map(Note::sentence)
-        .findFirst()
-        .orElse(root().report().sentence());
+    Finding root = root();
+    String cause =
+        root.notes(Note.Type.CAUSE)
+            .map(Note::sentence)
+            .findFirst()
+            .orElse(root.report().sentence());
+    FindingKey key = root.report().findingKey().stable();
+    List<String> stopped =
+        current(findings)
+            .filter(each -> key.isAboutSilence() && (each.isOpen() || !root.isOpen()))
+            .filter(each -> each.report().findingKey().stable().kind().equals(key.kind()))
+            .map(each -> each.report().subjectTexts().get(0))
+            .distinct()
+            .toList();
+    return stopped.size() < 2 ? cause : Texts.listed(stopped) + " stopped together: " + cause;
   }
 
   /** What supports the root cause: the notes of the root, and then those of its consequences. */

@@ -5,11 +5,13 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.diagnosis.finding.Causality;
 import io.meshspan.diagnosis.finding.CauseLinks;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Role;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.topology.Route;
 import io.meshspan.diagnosis.topology.Topology;
 import java.util.Comparator;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides which finding is a consequence of which. One explains another if its kind can cause the
@@ -35,6 +38,9 @@ public final class Linker {
 
   /** What is found this long after a fault has ended, and still goes on, is not its consequence. */
   private static final long RECOVERY = MINUTE / 2;
+
+  /** The last spans of nodes that die at once are this far apart: one period of their status. */
+  private static final long TOGETHER = MINUTE / 12;
 
   /** The closest cause; then one that had not ended; then the latest, which tipped the balance. */
   private static final Comparator<Link> BEST_FIRST =
@@ -90,7 +96,7 @@ public final class Linker {
               boolean isChanged =
                   changed.contains(each.id()) || changedCauses.contains(each.cause().orElse(0));
               link(each, isChanged ? all : changedOnes);
-              handOver(each, all);
+              yieldToSibling(each);
             });
   }
 
@@ -102,7 +108,7 @@ public final class Linker {
   private void link(Finding effect, List<Finding> candidates) {
     Optional<Finding> cause = links.causeOf(effect);
     Optional<Link> present = cause.flatMap(each -> linkOf(each, effect));
-    // What was handed over does not return to a cause that had ended before its successor began.
+    // It does not move to a cause that had ended before its present one began.
     long notBefore = cause.map(each -> each.report().since()).orElse(Long.MIN_VALUE);
     Optional<Link> better =
         candidates.stream()
@@ -129,28 +135,36 @@ public final class Linker {
         : other.route().compareTo(present.route()) < 0;
   }
 
-  /** A finding that outlasts its cause belongs to a fault that began before it could recover. */
-  private void handOver(Finding effect, List<Finding> all) {
-    Optional<Finding> cause = links.causeOf(effect).filter(each -> !each.isOpen());
-    if (!effect.isOpen() || cause.isEmpty()) {
-      return;
-    }
-    long endedAt = log.endOf(cause.get());
-    FindingKind kind = kindOf(effect.report());
-    long recoveredBy = endedAt + kind.causality().lagNanos() + RECOVERY;
-    Optional<Finding> successor =
-        all.stream()
-            .filter(each -> each.isOpen() && !each.report().isHint())
-            .filter(each -> each.report().since() > endedAt && each.report().since() < recoveredBy)
-            .filter(each -> kindOf(each.report()).mayCause(kind))
-            .filter(each -> routeBetween(each.report(), effect.report()).isPresent())
-            .filter(each -> !links.descendsFrom(each, effect))
-            .findFirst();
-    if (successor.isPresent() && log.endOf(effect) > recoveredBy) {
-      links.link(effect, successor.get());
-    } else if (successor.isPresent()) {
-      unsettled.add(effect.id());
-    }
+  /** The first of several siblings stands for them only while it lasts. */
+  private void yieldToSibling(Finding finding) {
+    links
+        .causeOf(finding)
+        .filter(first -> finding.isOpen() && !first.isOpen() && isSibling(first, finding))
+        .ifPresent(
+            first -> {
+              if (log.endOf(finding) - log.endOf(first) > RECOVERY) {
+                links.link(first, finding);
+              } else {
+                unsettled.add(finding.id());
+              }
+            });
+  }
+
+  /** Members that stop at once share a host or a command, and together they may cost a quorum. */
+  private static boolean areAbsentMembers(Finding one, Finding other) {
+    return one.report().mesh().equals(other.report().mesh())
+        && Stream.of(one.report(), other.report())
+            .allMatch(
+                it ->
+                    it.findingKey().isAbsence()
+                        && it.subjects().get(0) instanceof Subject.OfNode node
+                        && node.isMember());
+  }
+
+  private static boolean isSibling(Finding one, Finding other) {
+    FindingKey key = one.report().findingKey().stable();
+    FindingKey otherKey = other.report().findingKey().stable();
+    return key.kind().equals(otherKey.kind()) && !key.equals(otherKey);
   }
 
   /** A hint that has become an alert may be a fault of its own, or even explain its cause. */
@@ -171,11 +185,16 @@ public final class Linker {
           .map(latest -> new Link(latest, Route.TRACED, false));
     }
     // Findings of one kind that began together are siblings, and the first stands for all.
-    boolean isSibling = cause.report().kind().equals(effect.report().kind());
-    if (isSibling
-        && (links.causeOf(cause).isPresent()
-            || cause.report().since() - effect.report().since() > REACH)) {
-      return Optional.empty();
+    if (isSibling(cause, effect)) {
+      long apart = cause.report().since() - effect.report().since();
+      // Services that fall silent share a cause, also if one of them has callers that notice it.
+      boolean isLackOfData = cause.report().findingKey().isLackOfData();
+      if (links.causeOf(cause).filter(it -> !isLackOfData || isSibling(it, cause)).isPresent()
+          || apart > REACH) {
+        return Optional.empty();
+      } else if (Math.abs(apart) <= TOGETHER && areAbsentMembers(cause, effect)) {
+        return Optional.of(new Link(cause, Route.DEPENDENCY, false));
+      }
     }
     long end = log.endOf(cause);
     Optional<Route> route = route(cause.report(), end, effect);

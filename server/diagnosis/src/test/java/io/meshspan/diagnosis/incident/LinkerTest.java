@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.incident;
 
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.finding.Confidence;
@@ -249,22 +250,64 @@ final class LinkerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"125, 200, c", "125, 140, b", "190, 300, b"})
-  void aConsequenceThatOutlastsItsCauseMovesToTheFaultThatProlongsIt(
-      int crashAt, int harmUntil, String culprit) {
+  @CsvSource({"125, 200", "125, 140", "190, 300"})
+  void aLaterFaultDoesNotTakeOverAConsequenceThatOutlastsItsCause(int crashAt, int harmUntil) {
     FindingKey pause = find(on("b", "pause"), 100, 102);
     FindingKey harm = find(onCluster("no-leader"), 101, 105);
     end(pause, 120);
-
     find(on("c", "kill"), crashAt, crashAt + 3);
+
     IntStream.range(crashAt + 4, harmUntil).forEach(this::evaluate);
 
-    assertThat(causeOf(harm).orElseThrow().nodes()).containsExactly(culprit);
-    end(on("c", "kill"), harmUntil);
-    evaluate(harmUntil);
-    end(harm, harmUntil + 1);
-    evaluate(harmUntil + 1);
-    assertThat(causeOf(harm).orElseThrow().nodes()).as("once all ended").containsExactly(culprit);
+    assertThat(causeOf(harm)).contains(pause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pause, true", "pause, false", "silent, false"})
+  void aPauseAfterARestartIsAnotherIncidentThanTheCrash(String firstKind, boolean isCrashHeld) {
+    FindingKey crash = find(on("a", "kill"), 100, 102);
+    find(on("a", "out-of-sync"), 110, 112);
+    evaluate(580);
+    ongoing.remove(0);
+    if (!isCrashHeld) {
+      end(crash, 580);
+    }
+
+    find(on("a", firstKind), 590, 595);
+    ongoing.remove(1);
+    find(on("a", "pause"), 590, 598);
+
+    assertThat(log.findings())
+        .extracting(
+            it -> it.report().kind() + " " + it.report().since() / SECOND, Finding::incident)
+        .containsExactly(
+            tuple("kill 100", 1L), tuple("out-of-sync 110", 1L), tuple("pause 590", 3L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"101, 1", "130, 2"})
+  void votersThatDieTogetherAreOneIncident(int secondAt, int incidents) {
+    find(on("a", "kill"), 100, 103);
+    find(on("b", "silent"), secondAt, secondAt + 3);
+    find(onCluster("no-leader"), secondAt, secondAt + 8);
+
+    assertThat(roots()).hasSize(incidents);
+  }
+
+  @Test
+  void theVoterThatStaysDownBecomesTheRootOfTheirIncident() {
+    List<FindingKey> voters =
+        List.of(find(on("a", "kill"), 100, 103), find(on("b", "kill"), 100, 103));
+    FindingKey harm = find(onCluster("no-leader"), 101, 108);
+    FindingKey first = roots().get(0);
+    long incident = log.findings().get(0).incident();
+    end(first, 150);
+    end(harm, 152);
+
+    IntStream.range(153, 200).forEach(this::evaluate);
+
+    assertThat(roots()).singleElement().isIn(voters).isNotEqualTo(first);
+    assertThat(log.findings()).extracting(Finding::incident).containsOnly(incident);
   }
 
   @Test

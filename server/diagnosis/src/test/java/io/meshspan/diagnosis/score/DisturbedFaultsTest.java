@@ -10,8 +10,10 @@ import io.meshspan.diagnosis.Playback;
 import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.FindingState.Phase;
 import io.meshspan.diagnosis.incident.Incident;
+import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.score.Scorecard.Notice;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.store.model.Span;
@@ -19,6 +21,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -252,8 +257,17 @@ final class DisturbedFaultsTest {
     others.removeAll(alert.report().subjectTexts());
     others.removeAll(alert.report().nodes().toList());
     if (!others.isEmpty()) {
-      assertThat(backend.diagnosis().forget(mesh, others.get(random.nextInt(others.size()))))
-          .isTrue();
+      String neighbor = others.get(random.nextInt(others.size()));
+      Clock clock = Clock.fixed(Instant.EPOCH.plusNanos(alert.foundAt()), ZoneOffset.UTC);
+      Silences silences = Silences.open(clock, Optional.empty());
+      FindingMatcher matcher = new FindingMatcher("", neighbor, "");
+      var unused = silences.add(matcher, clock.instant().plusSeconds(3_600), "");
+      // A service's name includes its replicas, and a silence mutes harm that follows.
+      if (alert.cause().isEmpty() && !matcher.test(alert.report().findingKey())) {
+        assertThat(silences.silencedBy(backend.diagnosis().findings()))
+            .doesNotContainKey(alert.id());
+      }
+      assertThat(backend.diagnosis().forget(mesh, neighbor)).isTrue();
     }
   }
 

@@ -3,7 +3,9 @@ package io.meshspan.diagnosis.incident.silence;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingMatcher;
+import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -146,6 +148,7 @@ public final class Silences {
     Map<Long, Finding> byId = new HashMap<>();
     findings.forEach(each -> byId.put(each.id(), each));
     IncidentDescriber describer = new IncidentDescriber(rules.registered(), rules, Set.of());
+    FindingKinds kinds = rules.registered().with(rules.ownKinds());
     long now = TimeUnit.MILLISECONDS.toNanos(clock.millis());
     for (Finding each : findings) {
       long end = each.until().orElse(now);
@@ -155,7 +158,7 @@ public final class Silences {
           active.stream()
               .filter(silence -> each.isOpen() || !silence.createdAt().isAfter(lastActive))
               .toList();
-      Stream.iterate(each, Objects::nonNull, it -> byId.get(it.cause().orElse(0)))
+      Stream.iterate(each, Objects::nonNull, it -> mutingCause(it, byId, kinds))
           .limit(byId.size())
           .filter(cause -> cause.until().orElse(end) >= end - AFTERMATH)
           .filter(cause -> Math.abs(each.report().since() - cause.report().since()) <= PROMPT)
@@ -165,6 +168,25 @@ public final class Silences {
           .ifPresent(silence -> silenced.put(each.id(), silence.id()));
     }
     return silenced;
+  }
+
+  /**
+   * Returns the cause whose silence also mutes a finding, or null. A fault of another subject may
+   * only coincide with it, so that needs a silence of its own.
+   */
+  private static Finding mutingCause(Finding finding, Map<Long, Finding> byId, FindingKinds kinds) {
+    Finding cause = byId.get(finding.cause().orElse(0));
+    if (cause == null) {
+      return null;
+    }
+    FindingKey own = finding.report().findingKey().stable();
+    FindingKey other = cause.report().findingKey().stable();
+    boolean isSymptom =
+        kinds.get(own.kind()).role() == Role.HARM && !own.kind().equals(other.kind());
+    boolean isSameSubject =
+        own.subjects().equals(other.subjects())
+            || own.nodes().anyMatch(other.nodes().toList()::contains);
+    return own.mesh().equals(other.mesh()) && (isSymptom || isSameSubject) ? cause : null;
   }
 
   /** A finding about several nodes, such as a partition, needs a silence for each of them. */

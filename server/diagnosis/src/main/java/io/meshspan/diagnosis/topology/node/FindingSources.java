@@ -58,7 +58,7 @@ record FindingSources(NodeIndex directory, Senders senders) implements Sources {
       return Optional.empty();
     }
     if (service.lastSenders().noneMatch(Sender::isStillASource)) {
-      return service.outage().isPresent() ? Optional.empty() : Optional.of(Source.PRESENT);
+      return service.hasOutage() ? Optional.empty() : Optional.of(Source.PRESENT);
     }
     long heardAt = service.lastSenders().mapToLong(Sender::heardAt).max().orElseThrow();
     return Optional.of(new Source(heardAt, service.isOverdue(now)));

@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public final class Senders {
     List<SendingService> before = silent;
     silent =
         all()
-            .filter(each -> each.outage().isPresent() || !awaitsRetries(now))
+            .filter(each -> each.hasOutage() || !awaitsRetries(now))
             .filter(each -> each.isSilent(now))
             .sorted(SendingService.FIRST_STOPPED)
             .toList();
@@ -134,7 +135,7 @@ public final class Senders {
       }
       return service.expectedSenders().isEmpty()
           ? silence > Lifecycle.REPLICA_RETENTION
-          : service.outage().isEmpty() && silence > TrafficBaseline.MEMORY;
+          : !service.hasOutage() && silence > TrafficBaseline.MEMORY;
     }
     sender.hasSuccessor = !sender.key.isNamed() && service.joinedAt > sender.lastSeenAt;
     if (sender.hasSuccessor || !isMissedByItself(sender) || silence > timeoutOf(sender)) {
@@ -188,18 +189,18 @@ public final class Senders {
     return find(node.mesh(), node.service().name())
         .filter(
             each ->
-                each.outage().isPresent()
+                each.hasOutage()
                     || (!node.hasPeers() && (each.sharesSilence || awaitsRetries(now)))
                     || (node.activity().lastSeenAt() < each.resumedAt
                         && now - each.resumedAt < GracePeriod.MAX_GRACE))
         .isPresent();
   }
 
-  Optional<SendingService> find(MeshId mesh, String service) {
+  public Optional<SendingService> find(MeshId mesh, String service) {
     return Optional.ofNullable(services.get(new Key(mesh, service)));
   }
 
-  Stream<SendingService> all() {
+  public Stream<SendingService> all() {
     return services.values().stream();
   }
 
@@ -221,11 +222,6 @@ public final class Senders {
     return all().filter(each -> !each.senders.isEmpty()).map(each -> each.summary(now));
   }
 
-  /** Whether spans of a mesh have arrived after this time. */
-  public boolean hasHeard(MeshId mesh, long after) {
-    return all().anyMatch(each -> each.mesh().equals(mesh) && each.lastSeenAt() > after);
-  }
-
   /**
    * The absent nodes that only a previous run of the backend knew, or that missed an outage's end.
    */
@@ -242,10 +238,12 @@ public final class Senders {
   }
 
   private static Stream<String> outageNames(SendingService service) {
-    return service.outage().stream().flatMap(subject -> Stream.of(service.name(), subject.text()));
+    return service.hasOutage()
+        ? Stream.of(service.name(), Subject.Whole.MESH.text())
+        : Stream.empty();
   }
 
-  /** Forgets a node, or the silent services of a finding. */
+  /** Forgets a node, a silent service, or all silent services of a mesh. */
   void forget(MeshId mesh, String name) {
     forget(
         (service, sender) ->
@@ -268,7 +266,7 @@ public final class Senders {
       }
     }
     if (isKnown) {
-      services.values().removeIf(each -> each.senders.isEmpty() && each.outage().isPresent());
+      services.values().removeIf(each -> each.senders.isEmpty() && each.hasOutage());
       changes++;
       isOutdated = true; // so that the finding ends at once
     }

@@ -7,15 +7,14 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The senders of one service or cluster, and whether they have fallen silent as a whole. */
@@ -52,7 +51,7 @@ public final class SendingService {
   boolean sharesSilence;
 
   private boolean isRestored;
-  private Optional<Subject> outage = Optional.empty();
+  private boolean hasOutage;
 
   SendingService(MeshId mesh, String name) {
     this.mesh = mesh;
@@ -93,7 +92,7 @@ public final class SendingService {
       }
     }
     if (latest > lastSeenAt) {
-      hasChanged |= outage.isPresent();
+      hasChanged |= hasOutage;
       onSpans(service.requests(), latest);
     }
     return hasChanged;
@@ -102,16 +101,16 @@ public final class SendingService {
   private void onSpans(long requests, long at) {
     if (lastSeenAt != NEVER && !isRestored) {
       long added = requests >= countedRequests ? requests - countedRequests : requests;
-      traffic.add(added, at - lastSeenAt, outage.isPresent());
+      traffic.add(added, at - lastSeenAt, hasOutage);
     }
-    if (isRestored || outage.isPresent()) {
+    if (isRestored || hasOutage) {
       resumedAt = at;
     }
     countedRequests = requests;
     lastSeenAt = at;
     isRestored = false;
     sharesSilence = false;
-    outage = Optional.empty();
+    hasOutage = false;
   }
 
   /** Whether nothing has arrived since the backend restarted. */
@@ -176,8 +175,7 @@ public final class SendingService {
 
   /** Whether it has sent nothing for longer than is normal. */
   boolean isOverdue(long now) {
-    return outage.isPresent()
-        || (now - lastSeenAt > MIN_NOTABLE_SILENCE && now - lastSeenAt > usualGap());
+    return hasOutage || (now - lastSeenAt > MIN_NOTABLE_SILENCE && now - lastSeenAt > usualGap());
   }
 
   /** Whether it has been silent for so long that somebody must be told. */
@@ -186,7 +184,7 @@ public final class SendingService {
       return false;
     }
     long limit = hasHeartbeats() ? MIN_SILENCE_OF_HEARTBEATS : traffic.silenceLimit();
-    return outage.isPresent() || now - lastSeenAt > limit;
+    return hasOutage || now - lastSeenAt > limit;
   }
 
   SenderSummary summary(long now) {
@@ -230,13 +228,21 @@ public final class SendingService {
         : Presence.SENDING;
   }
 
-  /** The subject of the finding about its silence, until it sends again. */
-  public Optional<Subject> outage() {
-    return outage;
+  /** Whether its silence has been reported. That lasts until it sends again. */
+  public boolean hasOutage() {
+    return hasOutage;
   }
 
-  public void onOutage(Subject subject) {
-    outage = Optional.of(subject);
+  public void onOutage() {
+    hasOutage = true;
+  }
+
+  /** Whether it sends again. Spans from before a restart of the backend do not count. */
+  public Health health(long now) {
+    if (hasOutage) {
+      return expectedSenders().isEmpty() ? Health.GONE : Health.FAULTY;
+    }
+    return isRestored || isOverdue(now) ? Health.UNKNOWN : Health.recovered(now);
   }
 
   /** The last spans of the expected senders, unless the backend has restarted since. */
@@ -247,11 +253,9 @@ public final class SendingService {
   ObjectNode toJson(long now) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("mesh", mesh.name()).put("name", name).put("silentFor", Math.max(0, now - lastSeenAt));
-    outage.ifPresent(
-        subject ->
-            json.putObject("outage")
-                .put("type", subject == Subject.Whole.MESH ? "mesh" : "service")
-                .put("name", subject.text()));
+    if (hasOutage) {
+      json.putObject("outage").put("type", "service").put("name", name);
+    }
     json.set("traffic", traffic.toJson());
     senders.values().forEach(each -> json.withArray("senders").add(each.toJson(now)));
     return json;
@@ -262,9 +266,7 @@ public final class SendingService {
     SendingService service = new SendingService(mesh, json.required("name").asText());
     service.isRestored = true;
     service.lastSeenAt = now - json.required("silentFor").asLong();
-    service.outage =
-        Optional.ofNullable(json.get("outage"))
-            .map(each -> Subject.of(each.path("type").asText(), each.path("name").asText()));
+    service.hasOutage = json.has("outage");
     service.traffic.read(json.required("traffic"));
     for (JsonNode each : json.path("senders")) {
       Sender sender = Sender.read(each, mesh, now);

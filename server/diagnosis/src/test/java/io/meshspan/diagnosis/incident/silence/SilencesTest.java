@@ -56,9 +56,14 @@ final class SilencesTest {
 
   /** With 0 for no end and no cause. */
   private static Finding finding(long id, String node, long foundAt, long until, long cause) {
+    return finding(id, "silent", node, foundAt, until, cause);
+  }
+
+  private static Finding finding(
+      long id, String kind, String node, long foundAt, long until, long cause) {
     return new Finding(
         id,
-        report("silent", node),
+        report(kind, node),
         nanos(foundAt),
         FindingState.of(
             until == 0 ? OptionalLong.empty() : OptionalLong.of(nanos(until)),
@@ -114,11 +119,23 @@ final class SilencesTest {
     List<Finding> chain =
         List.of(
             finding(1, "node-2", 5, 100, 0),
-            finding(2, "node-3", 5, 110, 1),
-            finding(3, "node-4", 5, 0, 2));
+            finding(2, "out-of-sync", "node-3", 5, 110, 1),
+            finding(3, "lost-leader", "node-4", 5, 0, 2));
 
     assertThat(openAt(160).silencedBy(chain)).containsOnlyKeys(1L, 2L, 3L);
     assertThat(openAt(161).silencedBy(chain)).containsOnlyKeys(1L, 2L);
+  }
+
+  @Test
+  void aSilenceMutesNeitherTheFaultOfAnotherNodeNorWhatFollowsFromThat() {
+    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    List<Finding> chain =
+        List.of(
+            finding(1, "node-2", 5, 0, 0),
+            finding(2, "node-3", 5, 0, 1),
+            finding(3, "out-of-sync", "node-3", 5, 0, 2));
+
+    assertThat(openAt(20).silencedBy(chain)).containsOnlyKeys(1L);
   }
 
   @Test
