@@ -25,6 +25,9 @@ final class Verification {
   /** A process that has shut down is restarted or replaced within this time, or never. */
   private static final long MAX_WITHOUT_SOURCE = 15 * MINUTE;
 
+  /** Exporters send a batch every five seconds. */
+  private static final long MIN_GAP = 10 * SECOND;
+
   long id;
 
   /** When the fault was last seen, by the clock of its spans. */
@@ -39,6 +42,7 @@ final class Verification {
   private long faultyAt;
   private long answeredAt;
   private long healthySince = NEVER;
+  private long longestInterval;
 
   /** Whether there was a gap since the last report, in which the rule may have lost its memory. */
   private boolean hadGap;
@@ -79,6 +83,7 @@ final class Verification {
     faultyAt = now;
     answeredAt = now;
     healthySince = NEVER;
+    longestInterval = 0;
   }
 
   /** A report from a rule's memory verifies nothing. */
@@ -116,8 +121,11 @@ final class Verification {
     if (healthyAt <= answeredAt) {
       return false;
     }
+    // Two observations around a gap in the data say nothing about the time between them.
+    boolean isAfterGap = healthyAt - answeredAt > Math.max(MIN_GAP, 2 * longestInterval);
+    longestInterval = Math.max(longestInterval, healthyAt - answeredAt);
     answeredAt = healthyAt;
-    healthySince = healthySince == NEVER ? healthyAt : healthySince;
+    healthySince = healthySince == NEVER || isAfterGap ? healthyAt : healthySince;
     return healthyAt - healthySince >= Math.max(hold, hadGap ? confirmationTime(finding) : 0);
   }
 
