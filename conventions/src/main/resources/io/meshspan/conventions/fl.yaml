@@ -311,4 +311,5 @@ groups:
     sentence: "The clients started round {fl.round} from different global models: {sides}."
     evidence:
       - {span: fl.local_training, unique: fl.global_model.hash, per: fl.round}
+    rising: true # another training begins with round 1 again
     keep: 30s # the next round may be right again

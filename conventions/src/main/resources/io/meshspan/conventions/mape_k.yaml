@@ -663,7 +663,8 @@ groups:
     brief: >-
       A controller has given up on a resource until its next change or scheduled reconciliation.
     note: >-
-      Ends when the resource succeeds or is deleted, or the operator stops.
+      Ends when the resource succeeds. If it is deleted, the controller must work on other
+      resources for a minute.
     check: >-
       The controller's log has the error message. Fix the cause, then update the resource to trigger
       a reconciliation.

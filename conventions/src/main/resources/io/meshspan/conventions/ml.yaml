@@ -244,7 +244,7 @@ groups:
     note: >-
       15 of 20 inferences must take three times the median for their batch size, and 5 ms more.
       Their inputs must exceed twice the baseline's p90. It needs about 40 earlier inferences, is a
-      hint for 30 s, and becomes the baseline after 15 minutes.
+      hint for 30 s, and becomes the baseline only if you accept it.
     check: Find the caller in the traces. Truncate or split its inputs.
     next: Find the caller that sends the large inputs to {node}, and truncate or split them.
 

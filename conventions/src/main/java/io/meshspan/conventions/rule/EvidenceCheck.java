@@ -261,7 +261,8 @@ final class EvidenceCheck {
     }
     // Other evidence of the rule may use these keys.
     if (rule.maps("evidence").size() == 1) {
-      refuse(rule, "about about_type per_node changing rising spacing hint_for per_minute", key);
+      refuse(rule, "about about_type per_node changing spacing hint_for per_minute", key);
+      refuse(rule, type == InvariantType.UNIQUE ? "" : "rising", key);
       refuse(rule, type == InvariantType.CONVERGES ? "reports" : "for gap same", key);
       refuse(rule, type == InvariantType.NEVER_DECREASES ? "reports" : "", key);
     }

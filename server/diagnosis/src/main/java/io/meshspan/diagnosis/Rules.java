@@ -94,6 +94,7 @@ final class Rules {
   private final RuleSet rules;
   private final RuleGuard ofNodes;
   private final Reporter reporter;
+  private final ExpectedReports expected = new ExpectedReports();
   private final OwnRules own;
   private final List<FindingKind> undeclared;
   private final RecentSpans recent = new RecentSpans();
@@ -146,7 +147,7 @@ final class Rules {
         kinds.byName().values().stream().filter(kinds::declaresNamesOf).toList();
     undeclared = kinds.byName().values().stream().filter(it -> !kinds.declaresNamesOf(it)).toList();
     addDeclared(declared);
-    own = rules.add("own-rules", new OwnRules(this::findingsOf, this::comparisonOf));
+    own = rules.add("own-rules", new OwnRules(reporter, this::findingsOf, this::comparisonOf));
     rules.add("absence", new AbsenceRule(nodes, reporter));
     PartitionRule partitions =
         rules.add("partition", new PartitionRule(nodes, lastContacts, reporter));
@@ -167,7 +168,7 @@ final class Rules {
     rules.add("raft", new LeaderlessRule(nodes, groups, reporter));
     rules.add("raft", new UnstableLeaderRule(groups, reporter));
 
-    rules.add("controllers", new ReconcileRule(reporter));
+    rules.add("controllers", new ReconcileRule(nodes, reporter));
     watchers =
         rules.add(
             "servers",
@@ -179,7 +180,7 @@ final class Rules {
             "servers", new RingRule(reporter, ring -> new RingNotes(ring, log, reporter::kinds)));
     rules.add("servers", new DiskSpaceRule(reporter));
     rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, onOperationDropped));
-    rules.add("models", new ModelRule(reporter, onOperationDropped));
+    rules.add("models", new ModelRule(nodes, reporter, onOperationDropped));
     ActivityLog activities = rules.add("requests", new ActivityLog());
     RequestExplainer explainer = new RequestExplainer(log, reporter::kinds, activities, causes);
     requests =
@@ -203,9 +204,10 @@ final class Rules {
                 (key, failure) ->
                     causes.offer(key, new Note(Note.Type.CAUSE, failure.text()), Basis.FAILURE),
                 blindSpots.counter(BlindSpot.Reason.TOO_MANY_CONSUMERS)));
-    ContractRule contracts = rules.add("contracts", new ContractRule(reporter, onOperationDropped));
+    ContractRule contracts =
+        rules.add("contracts", new ContractRule(nodes, reporter, onOperationDropped));
     rules.add("contracts", new ContractCalls(recent, contracts, reporter));
-    rules.add("contracts", new TransactionRule(reporter, onOperationDropped));
+    rules.add("contracts", new TransactionRule(nodes, reporter, onOperationDropped));
     rules.add("own-rules", own.comparisons());
     for (FindingKind kind : declared) {
       for (Evidence each : kind.evidence()) {
@@ -251,8 +253,7 @@ final class Rules {
   }
 
   private void addDeclared(List<FindingKind> kinds) {
-    ExpectedReports expected = rules.add("clients", new ExpectedReports());
-
+    rules.add("clients", expected);
     for (FindingKind kind : kinds) {
       if (!kind.declared().isEmpty()) {
         rules.add(kind.name(), new DeclaredRule(kind, findingsOf(kind), expected));
@@ -263,7 +264,7 @@ final class Rules {
 
   private DeclaredFindings findingsOf(FindingKind kind) {
     return new DeclaredFindings(
-        kind, nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS));
+        kind, nodes, reporter, expected, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS));
   }
 
   private SpanRule comparisonOf(FindingKind kind, Evidence evidence) {

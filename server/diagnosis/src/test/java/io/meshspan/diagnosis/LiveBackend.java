@@ -87,6 +87,14 @@ final class LiveBackend {
     return this;
   }
 
+  /** The phases of the alerts of one kind, oldest first. */
+  List<String> phases(String kind) {
+    return alerts().stream()
+        .filter(each -> each.report().kind().equals(kind))
+        .map(each -> each.state().phase().name())
+        .toList();
+  }
+
   /** Forgets a name in the only mesh. */
   LiveBackend forget(String name) {
     var mesh = diagnosis.nodeNames().firstKey();

@@ -35,11 +35,11 @@ final class ModelFaultsTest {
   }
 
   @Test
-  void aLastingChangeBecomesTheBaseline() {
+  void aLastingChangeDoesNotBecomeTheBaseline() {
     infer(100, 10, 1, 0.01);
     infer(1_200, 400, 1, 0.9);
 
-    assertThat(scene.findings()).singleElement().matches(each -> !each.isOpen());
+    assertThat(scene.findings()).singleElement().matches(each -> each.isOpen());
   }
 
   @Test

@@ -281,6 +281,9 @@ final class ProtocolFaultsTest {
   void theSameFaultWithinAMinuteIsTheSameIncident() {
     for (int time : List.of(30, 70, 190)) {
       scene.span("lima", "ebpf.buffer_read", time).with("ebpf.events.lost", 1).add();
+      for (int later = 1; later < 30; later++) {
+        scene.span("lima", "ebpf.buffer_read", time + later).with("ebpf.events.lost", 0).add();
+      }
     }
 
     assertThat(scene.findings()).extracting(Finding::incident).containsExactly(1L, 1L, 3L);

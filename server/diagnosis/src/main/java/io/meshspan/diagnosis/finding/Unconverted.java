@@ -30,7 +30,7 @@ final class Unconverted {
         "silent no-data kill pause slow-replica straggler slow-follower clock-skew partition cut drop delay routing-loop flapping-node lost-quorum expiring-hints schema-disagreement")) {
       return true; // nodes
     }
-    return true; // declared
+    return false; // declared
   }
 
   private static boolean is(String kind, String kinds) {

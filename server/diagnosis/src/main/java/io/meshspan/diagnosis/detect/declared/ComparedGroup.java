@@ -28,15 +28,16 @@ final class ComparedGroup {
   /** The key of a finding about the whole group. */
   final FindingKey findingKey;
 
-  final Memberships memberships = new Memberships();
+  final Memberships memberships;
+
+  // How many keys it has had, and how many of them from several nodes.
+  long keys;
+  long sharedKeys;
 
   long usedAt = NEVER;
 
   /** When a violation within one cluster was last seen, by its spans' clocks. */
   long violatedUntil = NEVER;
-
-  /** The number of sides of a split that an earlier run of the backend has found. */
-  int restoredSides;
 
   /** When two hashes last differed that may have different keys. */
   long unknownKeyAt = NEVER;
@@ -46,8 +47,19 @@ final class ComparedGroup {
   private long longestSilence;
   private long overlapAt = NEVER;
 
-  ComparedGroup(FindingKey findingKey, Runnable onDropped) {
+  // The current run of rising keys: its number, its highest key, and the end of the one before.
+  private int run;
+  private double highest = Double.NEGATIVE_INFINITY;
+  private long highestEnd;
+  private long previousRunEnd = Long.MIN_VALUE;
+
+  /** Values of an {@code ended} group, which may be null, are not compared with this one's. */
+  ComparedGroup(FindingKey findingKey, ComparedGroup ended, Runnable onDropped) {
     this.findingKey = findingKey;
+    // One network fault can cause both a gap in the data and a split.
+    this.memberships = ended == null ? new Memberships() : ended.memberships;
+    this.keys = ended == null ? 0 : ended.keys;
+    this.sharedKeys = ended == null ? 0 : ended.sharedKeys;
     this.processes = new BoundedMap<>(MAX_PROCESSES, each -> each.usedAt, onDropped);
   }
 
@@ -70,6 +82,32 @@ final class ComparedGroup {
     longestSilence = usedAt == NEVER ? 0 : Math.max(longestSilence, now - usedAt);
     usedAt = now;
     return process;
+  }
+
+  /** Numbers the runs, such as trainings, in which keys rise. Returns -1 for a late span. */
+  int runOf(double index, long start, ReportedValue value) {
+    ComparedProcess sender = value.sender();
+    boolean isRepeated =
+        sender.keyRun == run
+            && start > sender.value.end()
+            && (index < sender.index
+                || (index == sender.index && !value.value().equals(sender.value.value())));
+    if (isRepeated || (index < highest && start > highestEnd)) {
+      run++;
+      previousRunEnd = Math.min(highestEnd, start);
+      highest = Double.NEGATIVE_INFINITY;
+    }
+    if (value.end() <= previousRunEnd) {
+      return -1;
+    }
+    if (index > highest) {
+      highest = index;
+      highestEnd = value.end();
+    }
+    sender.keyRun = run;
+    sender.index = index;
+    sender.value = value;
+    return run;
   }
 
   /** Whether it has been silent for so long that it may have been deleted. */

@@ -22,6 +22,11 @@ final class ComparedProcess {
 
   long usedAt;
 
+  // Its latest key and value, in an invariant whose keys rise within a run.
+  int keyRun = -1;
+  double index;
+  ReportedValue value;
+
   // Its latest list of members, and when that was last resolved.
   List<String> listed = List.of();
   long listedAt = Times.NEVER;

@@ -12,7 +12,7 @@ interface Comparison {
   int MAX_KEYS = 10_000;
 
   /** Spans with equal keys are compared. */
-  record Key(ComparedGroup group, List<String> per) {}
+  record Key(ComparedGroup group, List<String> per, int run) {}
 
   /**
    * Values that contradict each other.

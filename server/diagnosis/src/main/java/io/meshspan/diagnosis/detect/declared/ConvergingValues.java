@@ -41,6 +41,7 @@ final class ConvergingValues implements Comparison {
   private static final int ALL = -1;
 
   private final String same;
+  private final boolean hasMembers;
   private final Reporter reporter;
   private final BoundedMap<Key, Senders> byKey;
   private final Set<Senders> disagreeing = new LinkedHashSet<>();
@@ -79,8 +80,9 @@ final class ConvergingValues implements Comparison {
   }
 
   /** A change of the attribute {@code same}, such as a term, begins a new history. */
-  ConvergingValues(String same, Reporter reporter, Runnable onDropped) {
+  ConvergingValues(String same, boolean hasMembers, Reporter reporter, Runnable onDropped) {
     this.same = same;
+    this.hasMembers = hasMembers;
     this.reporter = reporter;
     this.byKey =
         new BoundedMap<Key, Senders>(MAX_KEYS, it -> it.latest.at(), onDropped, disagreeing::remove)
@@ -147,11 +149,16 @@ final class ConvergingValues implements Comparison {
     return found;
   }
 
+  /** How long a value counts after its arrival. */
+  static long validity(Limits limits) {
+    return Math.max(limits.nanos(Limit.GAP), MIN_VALIDITY);
+  }
+
   /** Returns false once the processes agree. */
   private boolean evaluate(Senders senders, long now, List<Violation> found) {
     ComparedGroup group = senders.group;
     Limits limits = reporter.limits(group.findingKey);
-    long validity = Math.max(limits.nanos(Limit.GAP), MIN_VALIDITY);
+    long validity = validity(limits);
     List<History> current =
         senders.histories.values().stream()
             .filter(each -> now - each.last.at() <= validity && each.last.sender().run.isRunning())
@@ -171,15 +178,16 @@ final class ConvergingValues implements Comparison {
     senders.since = new HashMap<>();
     clusters.forEach(
         (number, all) -> {
+          // A split outlasts new views. Other values may change too fast to ever be equal.
           OptionalLong since =
-              before.containsKey(number)
+              hasMembers && before.containsKey(number)
                   ? OptionalLong.of(before.get(number))
                   : earliestViolation(group, all, limits.nanos(Limit.FOR));
           if (since.isPresent()) {
-            senders.since.put(number, since.getAsLong());
+            long start = before.getOrDefault(number, since.getAsLong());
+            senders.since.put(number, start);
             List<ReportedValue> values = all.stream().map(each -> each.last).toList();
             long until = values.stream().mapToLong(ReportedValue::end).max().orElseThrow();
-            long start = since.getAsLong();
             found.add(
                 new Violation(group.findingKey, group, values, senders.latest, start, until, true));
           }

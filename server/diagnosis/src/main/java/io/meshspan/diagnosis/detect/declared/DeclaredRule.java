@@ -12,11 +12,8 @@ public record DeclaredRule(FindingKind kind, DeclaredFindings findings, Expected
     for (Evidence each : kind.declared()) {
       spans.add(
           each.span(),
-          (span, node, now) -> {
-            if (!expected.contains(span, node, now)) {
-              findings.onSpan(each, span, node, now);
-            }
-          });
+          (span, node, now) ->
+              findings.onSpan(each, span, node, expected.contains(span, node, now), now));
     }
   }
 

@@ -5,12 +5,18 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.detect.SpanRule;
+import io.meshspan.diagnosis.detect.declared.Agreements.Claim;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.report.Observations;
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
@@ -20,11 +26,13 @@ import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Passes the spans of one declared invariant to its comparison. */
+/** Passes the spans of one declared invariant to its comparison, and verifies its alerts. */
 public final class InvariantRule implements SpanRule {
   private static final int MAX_GROUPS = 2_000;
 
@@ -39,6 +47,9 @@ public final class InvariantRule implements SpanRule {
   private final ViolationReporter violations;
   private final BoundedMap<FindingKey, ComparedGroup> groups;
   private final Runnable onDropped;
+  private final Reporter reporter;
+  private final Observations peaks;
+  private final Map<FindingKey, Agreements> alerts = new HashMap<>();
   private long evaluatedAt;
 
   /** The evidence must have an invariant. */
@@ -49,12 +60,16 @@ public final class InvariantRule implements SpanRule {
     this.invariant = evidence.invariant().orElseThrow();
     this.nodes = nodes;
     this.onDropped = onDropped;
+    this.reporter = reporter;
+    this.peaks = new Observations(kind.name(), nodes, reporter, any -> true);
     this.groups = new BoundedMap<>(MAX_GROUPS, each -> each.usedAt, onDropped);
-    this.violations = new ViolationReporter(kind, invariant, nodes, reporter);
+    this.violations = new ViolationReporter(kind, invariant, nodes, reporter, this::criteriaOf);
     this.comparison =
         switch (invariant.type()) {
           case UNIQUE -> new UniqueValues(reporter, onDropped);
-          case CONVERGES -> new ConvergingValues(kind.same(), reporter, onDropped);
+          case CONVERGES ->
+              new ConvergingValues(
+                  kind.same(), !invariant.members().isEmpty(), reporter, onDropped);
           case NEVER_DECREASES -> new RisingValues(kind.name(), invariant, onDropped);
         };
   }
@@ -73,7 +88,7 @@ public final class InvariantRule implements SpanRule {
         && invariant.members().isEmpty()) {
       return; // most senders of a frequent span do not opt in
     }
-    List<String> per = invariant.per().stream().map(key -> textOf(report.get(key))).toList();
+    List<String> per = keyOf(report);
     // A watcher repeats what one server has told it, in the name of all.
     if (node.isWatched() || !evidence.hasKindOf(span) || per.contains("")) {
       return;
@@ -85,13 +100,85 @@ public final class InvariantRule implements SpanRule {
     if (!invariant.members().isEmpty()) {
       group.memberships.add(sender, Attributes.texts(span, invariant.members()), nodes, now);
     }
-    Comparison.Key key = new Comparison.Key(group, per);
-    if (value.isEmpty() || sender.isOutsider || !evidence.test(report::get, kind.limits())) {
-      comparison.addNone(key, sender, end);
-    } else {
-      SpanRef ref = SpanRef.of(span, node.name());
-      comparison.add(key, new ReportedValue(value, sender, end, now, ref), report);
+    boolean hasValue =
+        !value.isEmpty() && !sender.isOutsider && evidence.test(report::get, kind.limits());
+    observe(report, group, hasValue || invariant.type() == InvariantType.UNIQUE ? value : "", end);
+    if (!hasValue) {
+      comparison.addNone(new Comparison.Key(group, per, 0), sender, end);
+      return;
     }
+    ReportedValue reported =
+        new ReportedValue(value, sender, end, now, SpanRef.of(span, node.name()));
+    int run = hasRuns() ? group.runOf(indexOf(report), span.startEpochNanos(), reported) : 0;
+    if (run >= 0) {
+      comparison.add(new Comparison.Key(group, per, run), reported, report);
+    }
+  }
+
+  private boolean hasRuns() {
+    return kind.isRising() && invariant.type() == InvariantType.UNIQUE;
+  }
+
+  private List<String> keyOf(SpanReport report) {
+    return invariant.per().stream().map(key -> textOf(report.get(key))).toList();
+  }
+
+  /** The key if it is one integer, and so has an order; else NaN. */
+  private double indexOf(SpanReport report) {
+    AttributeValue key = invariant.per().size() == 1 ? report.get(invariant.per().get(0)) : null;
+    return key instanceof AttributeValue.LongValue ? Attributes.number(key) : Double.NaN;
+  }
+
+  /** Also a follower shows who leads a term, although it cannot violate {@code unique}. */
+  private void observe(SpanReport report, ComparedGroup group, String value, long end) {
+    Node node = report.node();
+    if (!peaks.isEmpty() && !value.isEmpty()) {
+      String name = nameOfPeak(report);
+      double number = Attributes.number(report.get(invariant.attribute()));
+      peaks.add(
+          node,
+          it -> it.name().equals(name) && number >= Double.parseDouble(it.value()),
+          Outcome.HEALTHY,
+          end,
+          report.at());
+    }
+    alerts.forEach(
+        (key, alert) -> {
+          boolean isUnique = invariant.type() == InvariantType.UNIQUE;
+          if (key.equals(group.findingKey)) {
+            List<String> per = isUnique ? List.of(keyOf(report).toString()) : List.of();
+            alert.add(node, per, hasRuns() ? Double.NaN : indexOf(report), value, end, report.at());
+          } else if (!isUnique && key.mesh().equals(node.mesh())) {
+            alert.addOfOtherGroup(node, report.at());
+          }
+        });
+  }
+
+  private String name() {
+    return evidence.span() + " with " + invariant.attribute();
+  }
+
+  private String nameOfPeak(SpanReport report) {
+    return name() + " " + textOf(report.get(invariant.group())) + keyOf(report);
+  }
+
+  private List<Criterion> criteriaOf(Comparison.Violation violation) {
+    if (invariant.type() == InvariantType.NEVER_DECREASES) {
+      ReportedValue peak = violation.values().get(0);
+      String number = "" + Attributes.number(new AttributeValue.StringValue(peak.value()));
+      return List.of(
+          new Criterion(peak.node().name(), nameOfPeak(violation.example()), number, false));
+    }
+    double index = hasRuns() ? Double.NaN : indexOf(violation.example());
+    ComparedGroup group = violation.group();
+    boolean isShared =
+        invariant.type() == InvariantType.UNIQUE
+            ? 4 * group.sharedKeys > group.keys
+            : violation.values().stream().map(group.memberships::clusterOf).distinct().count() == 1;
+    return violation.values().stream()
+        .map(it -> new Claim(it.node().name(), violation.until(), index, isShared, it.value()))
+        .map(each -> each.toCriterion(name()))
+        .toList();
   }
 
   private ComparedGroup groupOf(String name, Node node, long now) {
@@ -101,9 +188,9 @@ public final class InvariantRule implements SpanRule {
             : List.of(Subject.Whole.MESH, new Subject.OfGroup(name));
     FindingKey key = new FindingKey(node.mesh(), kind.name(), subjects);
     if (!name.isEmpty() && groups.get(key) != null && groups.get(key).hasEnded(now)) {
-      groups.remove(key);
+      groups.put(key, new ComparedGroup(key, groups.get(key), onDropped), now);
     }
-    return groups.getOrAdd(key, any -> new ComparedGroup(key, onDropped), now);
+    return groups.getOrAdd(key, any -> new ComparedGroup(key, null, onDropped), now);
   }
 
   /** A short text that tells values apart; "" for none. The order of a list does not count. */
@@ -123,6 +210,50 @@ public final class InvariantRule implements SpanRule {
   public void evaluate(long now) {
     evaluatedAt = now;
     violations.report(comparison.violations(now), now);
+    if (invariant.type() == InvariantType.NEVER_DECREASES) {
+      peaks.verify(
+          it ->
+              it.criteria().stream().filter(each -> each.name().startsWith(name() + " ")).toList(),
+          now);
+      return;
+    }
+    alerts.keySet().removeIf(key -> !reporter.isOpen(key));
+    reporter.verify(kind.name(), open -> healthOf(open, now), now);
+  }
+
+  private Health healthOf(FindingReport open, long now) {
+    List<Claim> claims = claimsOf(open);
+    if (claims.isEmpty()) {
+      return Health.UNKNOWN;
+    }
+    FindingKey key = open.findingKey();
+    Agreements alert = alerts.computeIfAbsent(key, any -> new Agreements(nodes, now));
+    alert.setClaims(claims, now);
+    ComparedGroup group = groups.get(key);
+    if (group != null && !invariant.members().isEmpty()) {
+      claims.stream()
+          .filter(Claim::isShared)
+          .flatMap(it -> nodes.named(key.mesh(), it.node()).stream())
+          .forEach(group.memberships::addOfAlert);
+    }
+    return invariant.type() == InvariantType.UNIQUE
+        ? alert.ofUnique(open, now)
+        : alert.ofConverging(open, reporter.limits(key), invariant.members().isEmpty(), now);
+  }
+
+  /** An alert of the last release, or of a rule that has changed since, has only its evidence. */
+  private List<Claim> claimsOf(FindingReport open) {
+    List<Claim> own =
+        open.criteria().stream().filter(it -> it.name().equals(name())).map(Claim::of).toList();
+    if (invariant.type() == InvariantType.CONVERGES && own.stream().anyMatch(Claim::isShared)) {
+      return own.stream().filter(Claim::isShared).toList(); // the others may be a second cluster
+    }
+    boolean isOneCluster = open.confidence() == kind.confidence();
+    return !own.isEmpty() || open.isHint() || kind.evidence().size() > 1
+        ? own
+        : open.evidence().stream()
+            .map(each -> new Claim(each.node(), open.since(), 0, isOneCluster, each.node()))
+            .toList();
   }
 
   @Override

@@ -48,6 +48,11 @@ final class Memberships {
         !peers.isEmpty() && !peers.contains(node) && ids.size() < Attributes.MAX_TEXTS;
   }
 
+  /** Connects the nodes of an alert, which an earlier run of the backend may have raised. */
+  void addOfAlert(Node node) {
+    join(node, new Id("", "alert"));
+  }
+
   private void join(Node node, Object other) {
     Integer own = clusters.computeIfAbsent(node, any -> ++lastNumber);
     Integer theirs = clusters.putIfAbsent(other, own);

@@ -6,12 +6,17 @@ import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.detect.SpanRule;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,34 +32,46 @@ public final class OwnRules implements Rule {
   private record Running(
       DeclaredFindings findings, List<SpanRule> comparisons, List<Subscription> subscriptions) {}
 
+  private final Reporter reporter;
   private final Function<FindingKind, DeclaredFindings> findingsOf;
   private final BiFunction<FindingKind, Evidence, SpanRule> comparisonOf;
   private final Map<FindingKind, Running> byKind = new LinkedHashMap<>();
   private List<Subscription> subscriptions = List.of();
 
+  /** Kinds that are no longer declared, and may have open findings. */
+  private final Set<String> removed = new HashSet<>();
+
   /** The second function creates the rule for evidence that compares spans. */
   public OwnRules(
+      Reporter reporter,
       Function<FindingKind, DeclaredFindings> findingsOf,
       BiFunction<FindingKind, Evidence, SpanRule> comparisonOf) {
+    this.reporter = reporter;
     this.findingsOf = findingsOf;
     this.comparisonOf = comparisonOf;
   }
 
   /** An unchanged kind keeps its episodes, and a changed one its open findings. */
   public void apply(List<FindingKind> kinds) {
-    List<String> names = kinds.stream().map(FindingKind::name).toList();
-    byKind.keySet().stream()
-        .filter(old -> !names.contains(old.name()))
-        .forEach(old -> byKind.get(old).findings().endAll());
+    byKind.keySet().forEach(old -> removed.add(old.name()));
+    kinds.forEach(kind -> removed.remove(kind.name()));
     byKind.keySet().retainAll(kinds);
     kinds.forEach(kind -> byKind.computeIfAbsent(kind, this::start));
     subscriptions = byKind.values().stream().flatMap(it -> it.subscriptions().stream()).toList();
   }
 
+  @Override
+  public void restore(FindingReport open, long now) {
+    if (!reporter.kinds().byName().containsKey(open.kind())) {
+      removed.add(open.kind());
+    }
+  }
+
   private Running start(FindingKind kind) {
     Running running = new Running(findingsOf.apply(kind), new ArrayList<>(), new ArrayList<>());
     for (Evidence each : kind.evidence()) {
-      Handler handler = (span, node, now) -> running.findings().onSpan(each, span, node, now);
+      Handler handler =
+          (span, node, now) -> running.findings().onSpan(each, span, node, false, now);
       if (each.isComparison()) {
         SpanRule comparison = comparisonOf.apply(kind, each);
         running.comparisons().add(comparison);
@@ -89,6 +106,8 @@ public final class OwnRules implements Rule {
 
   @Override
   public void evaluate(long now) {
+    removed.removeIf(kind -> reporter.open(kind).isEmpty());
+    removed.forEach(kind -> reporter.verify(kind, any -> Health.GONE, now));
     byKind.values().forEach(each -> each.findings().evaluate(now));
   }
 

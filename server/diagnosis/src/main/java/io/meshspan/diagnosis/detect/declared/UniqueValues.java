@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /** Checks {@code unique}: all spans with one key have the same value. */
 final class UniqueValues implements Comparison {
-  /** Late spans may confirm a conflict for this long. */
-  private static final long CONFIRMATION = MINUTE;
+  /** Late spans may confirm a conflict for this long. It is reported throughout. */
+  static final long CONFIRMATION = MINUTE;
 
   // A sentence has no room for more.
   private static final int MAX_SIDES = 4;
@@ -69,6 +69,10 @@ final class UniqueValues implements Comparison {
   @Override
   public void add(Key key, ReportedValue value, SpanReport report) {
     List<Side> sides = byKey.getOrAdd(key, any -> new ArrayList<>(1), value.at());
+    key.group().keys += sides.isEmpty() ? 1 : 0;
+    boolean isSecond = sides.size() == 1 && sides.get(0).values.size() == 1;
+    key.group().sharedKeys +=
+        isSecond && !sides.get(0).values.get(0).node().equals(value.node()) ? 1 : 0;
     Side side =
         sides.stream()
             .filter(each -> each.values.get(0).value().equals(value.value()))
@@ -156,6 +160,7 @@ final class UniqueValues implements Comparison {
                 other.values.stream()
                     .filter(
                         it -> group.memberships.clusterOf(it) == group.memberships.clusterOf(first))
+                    .filter(it -> !it.node().isRetired() && !first.node().isRetired())
                     .anyMatch(it -> group.differ(first, it) && group.isContinuous(first, it)));
   }
 }

@@ -2,12 +2,15 @@ package io.meshspan.diagnosis.detect.declared;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
+import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.detect.declared.Comparison.Violation;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.finding.Limit;
@@ -28,15 +31,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Turns the violations of an invariant into findings, if their sides belong to one cluster. */
-record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Reporter reporter) {
+record ViolationReporter(
+    FindingKind kind,
+    Invariant invariant,
+    Nodes nodes,
+    Reporter reporter,
+    Function<Violation, List<Criterion>> criteriaOf) {
   /** Nodes that start at the same time may form apart. Their protocols merge them within this. */
   private static final long FORMING = MINUTE;
 
   /** A conflict of two spans has no duration. It stays open so that alerting systems see it. */
-  private static final long KEEP_CONFLICT = 5 * MINUTE;
+  private static final long KEEP_CONFLICT = 90 * SECOND;
 
   private static final int MAX_SIDES = 4;
 
@@ -68,13 +77,6 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
     Confidence open =
         reporter.find(violation.findingKey()).map(FindingReport::confidence).orElse(null);
     boolean isAlertOpen = open != null && open.compareTo(Confidence.LIKELY) > 0;
-    // The backend has restarted since the sides were together, or a node of a known split has.
-    boolean isRestored = group.violatedUntil == NEVER && sides.size() >= group.restoredSides;
-    if (isAlertOpen && (isRestored || (hasDuplicateIds && group.violatedUntil != NEVER))) {
-      group.restoredSides = sides.size();
-      send(violation, violation.since(), kind.confidence(), false, now);
-      return;
-    }
     if (isAlertOpen && group.violatedUntil == NEVER) {
       group.violatedUntil = violation.until();
     }
@@ -106,7 +108,10 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
     Statement statement = statementOf(violation, sides);
     Limits limits = reporter.limits(key);
     boolean hasOwnKeep = limits.has(Limit.KEEP) || invariant.type() == InvariantType.CONVERGES;
+    long keep = hasOwnKeep ? limits.nanos(Limit.KEEP) : KEEP_CONFLICT;
     boolean isCapped = !violation.isRepeated() || confidence.compareTo(kind.confidence()) > 0;
+    boolean isHint =
+        (isCapped || confidence == Confidence.POSSIBLE) && !reporter.alertsOnHints(key);
     reporter.report(
         new Detection(
             key,
@@ -114,8 +119,11 @@ record ViolationReporter(FindingKind kind, Invariant invariant, Nodes nodes, Rep
             since,
             violation.until(),
             mayBeTwoClusters ? Sentence.SPLIT_OR_TWO_CLUSTERS.with(statement) : statement,
-            sides.stream().map(side -> side.get(0).span()).toList()),
-        hasOwnKeep ? limits.nanos(Limit.KEEP) : KEEP_CONFLICT,
+            sides.stream().map(side -> side.get(0).span()).toList(),
+            isHint ? List.of() : criteriaOf.apply(violation)),
+        invariant.type() == InvariantType.UNIQUE
+            ? Math.max(FindingLog.HOLD, keep - UniqueValues.CONFIRMATION)
+            : keep,
         now);
     DeclaredFindings.addCheck(kind, key, reporter);
   }

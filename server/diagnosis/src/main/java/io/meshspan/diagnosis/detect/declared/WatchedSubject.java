@@ -4,8 +4,10 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -24,8 +26,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** The episodes of one declared kind for one subject: one in all, or one for each node. */
 final class WatchedSubject {
@@ -52,6 +55,11 @@ final class WatchedSubject {
   private boolean isUpdated;
   private boolean wasReported;
 
+  /** Whether the latest episode began because a value has changed or fallen. */
+  private boolean hasBroken;
+
+  private long hold;
+
   WatchedSubject(FindingKind kind, FindingKey key, Reporter reporter, boolean isEarly) {
     this.isEarly = isEarly;
     this.kind = kind;
@@ -60,16 +68,20 @@ final class WatchedSubject {
     this.reporter = reporter;
   }
 
-  void add(SpanReport report, Limits limits) {
+  /** Returns false if the span shows that an episode does not go on. */
+  boolean add(SpanReport report, Limits limits) {
     Span span = report.span();
     String node = episodeKey(report);
     Episode<SpanReport> episode = episodes.get(node);
     // Of a span's evidence the first counts. If one span is enough, so is one in each evaluation.
     boolean isOneEnough = limits.isImmediate() && !kind.isPerNode();
     if (isUpdated && episode != null && (isOneEnough || episode.latest().span().equals(span))) {
-      return;
+      return true;
     }
-    if (episode == null || !continues(episode, report, limits)) {
+    boolean isNew = episode == null || !continues(episode, report, limits);
+    if (isNew) {
+      hasBroken =
+          kind.isPerNode() && episode != null && !episode.isOver(span.startEpochNanos(), limits);
       episode = new Episode<>(span.endEpochNanos() - Math.min(span.durationNanos(), MINUTE));
       episodes.put(node, episode);
       rates.remove(node);
@@ -77,7 +89,7 @@ final class WatchedSubject {
       wasReported = false;
     } else if (!kind.changing().isEmpty()
         && Objects.equals(report.get(kind.changing()), episode.latest().get(kind.changing()))) {
-      return;
+      return false;
     }
     episode.add(report, span.endEpochNanos(), report.severity(), limits);
     if (needsRate(limits)) {
@@ -93,6 +105,7 @@ final class WatchedSubject {
     }
     updatedAt = report.at();
     isUpdated = true;
+    return !(isNew && hasBroken);
   }
 
   private static boolean needsRate(Limits limits) {
@@ -149,8 +162,11 @@ final class WatchedSubject {
         : 0;
   }
 
-  /** Reports the worst of the episodes that have lasted. */
-  void report(BooleanSupplier hasRoom, long now) {
+  /** Describes the worst of the episodes that have lasted. */
+  Optional<Detection> detect(Function<SpanReport, Criterion> criterionOf, long now) {
+    if (!isUpdated) {
+      return Optional.empty();
+    }
     isUpdated = false;
     Limits limits = reporter.limits(key);
     boolean isOpen = reporter.isOpen(key); // also from before the backend's restart
@@ -159,7 +175,10 @@ final class WatchedSubject {
             .filter(each -> each.hasLasted(limits) || (isOpen && !kind.isPerNode()))
             .toList();
     if (lasting.isEmpty()) {
-      return;
+      if (!hasBroken && reporter.find(key).filter(it -> !it.isHint()).isPresent()) {
+        reporter.answer(key, Health.FAULTY, now); // an alert needs no new "for" after a gap
+      }
+      return Optional.empty();
     }
 
     wasReported |= isOpen;
@@ -172,7 +191,7 @@ final class WatchedSubject {
         && alertedAt != NEVER
         && now - alertedAt > limits.nanos(Limit.GAP)) {
       quietAt = worst.until();
-      return; // rare reports do not keep an alert firing
+      return Optional.empty(); // rare reports do not keep an alert firing
     }
     Collection<String> nodes =
         kind.isPerNode()
@@ -180,20 +199,25 @@ final class WatchedSubject {
             : senders;
     // Periodic summaries are alike, so the first is enough.
     SpanReport example = limits.has(Limit.SPACING) ? worst.first() : worst.latest();
-    Detection detection =
+    hold = worst.keepFor(limits);
+    return Optional.of(
         new Detection(
             key,
             isHint ? Confidence.POSSIBLE : kind.confidence(),
             Math.max(worst.since(), quietAt),
             lasting.stream().mapToLong(Episode::until).max().orElseThrow(),
             statementOf(worst, nodes),
-            List.of(SpanRef.of(example.span(), example.node().name())));
-    if (isOpen || hasRoom.getAsBoolean()) {
-      reporter.report(detection, worst.keepFor(limits), now);
-      wasReported |= reporter.isOpen(key);
-    } else {
-      reporter.fold(detection, worst.keepFor(limits), now);
-    }
+            List.of(SpanRef.of(example.span(), example.node().name())),
+            lasting.stream().map(each -> criterionOf.apply(each.latest())).toList()));
+  }
+
+  /** How long the subject must be healthy after its last detection. */
+  long hold() {
+    return hold;
+  }
+
+  void onReported() {
+    wasReported = true;
   }
 
   private Statement statementOf(Episode<SpanReport> episode, Collection<String> nodes) {

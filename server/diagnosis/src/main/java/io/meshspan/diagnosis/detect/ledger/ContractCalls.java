@@ -55,7 +55,7 @@ public final class ContractCalls implements Rule {
   private record Commit(int id, String account, boolean isReplayed) {}
 
   record Call(
-      MeshId mesh,
+      Node node,
       SpanRef span,
       long end,
       String contract,
@@ -67,6 +67,10 @@ public final class ContractCalls implements Rule {
       double gasLimit,
       String error,
       String mode) {
+    MeshId mesh() {
+      return node.mesh();
+    }
+
     boolean isOfClient() {
       return !mode.isEmpty();
     }
@@ -134,7 +138,7 @@ public final class ContractCalls implements Rule {
     String mode = Attributes.text(span, AttributeNames.CONTRACT_CALL_MODE);
     if (!mode.isEmpty()) {
       if (isExecution(mode, Attributes.text(span, AttributeNames.CONTRACT_CALL_OUTCOME))) {
-        rule.add(callOf(span, node, function, mode, now), node.subject(), now);
+        rule.add(callOf(span, node, function, mode, now), node.subject(), node, now);
       }
     } else if (reporter.admits(pending.size(), MAX_PENDING)
         && isFirst(RecentSpans.rootOf(span.traceId()), function)) {
@@ -156,7 +160,7 @@ public final class ContractCalls implements Rule {
   private static Call callOf(Span span, Node node, String function, String mode, long now) {
     String message = span.status().message();
     return new Call(
-        node.mesh(),
+        node,
         SpanRef.of(span, node.name()),
         span.endEpochNanos(),
         shortened(Attributes.text(span, AttributeNames.CONTRACT_ADDRESS)),
@@ -188,7 +192,7 @@ public final class ContractCalls implements Rule {
       if (!commit.isReplayed()
           && !commit.account().isEmpty()
           && isFirst(commit.id(), call.function())) {
-        rule.add(call, new Subject.OfAccount(commit.account()), now);
+        rule.add(call, new Subject.OfAccount(commit.account()), call.node(), now);
       }
       return true;
     }
@@ -199,7 +203,7 @@ public final class ContractCalls implements Rule {
     int parent = recent.find(call.parent());
     boolean isNested = parent != RecentSpans.MISSING && recent.tag(parent) == SPAN.hashCode();
     if (!isNested && recent.age(root, call.at()) <= MAX_DELAY) {
-      rule.add(call, recent.node(root).subject(), now);
+      rule.add(call, recent.node(root).subject(), recent.node(root), now);
     }
     return true;
   }

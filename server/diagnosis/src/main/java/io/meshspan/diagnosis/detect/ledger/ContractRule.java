@@ -1,19 +1,27 @@
 package io.meshspan.diagnosis.detect.ledger;
 
 import static io.meshspan.diagnosis.detect.ledger.UsualReverts.MIN_REPEATS;
+import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Observations;
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.RecentValues;
 import io.meshspan.diagnosis.topology.Place;
+import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
@@ -23,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Finds a sender that a contract keeps rejecting, or that gives a call far too little gas. Single
@@ -38,7 +47,18 @@ public final class ContractRule implements Rule {
   /** With many calls, a few reverts in a row are bound to happen. */
   private static final long MIN_STREAK = 2 * SECOND;
 
+  /** An accepted error is a new fault once it has been absent for this long. */
+  private static final long MAX_ACCEPTED_GAP = HOUR;
+
+  private static final String ESTIMATE = ", estimated";
+
   private final Reporter reporter;
+  private final Observations rejections;
+  private final Observations gasLimits;
+
+  /** When each error that an operator has accepted last occurred. */
+  private final Map<Accepted, Long> accepted = new HashMap<>();
+
   private final BoundedMap<Key, History> functions;
 
   /** Estimates also count for each contract, so that a healthy token does not hide a paused one. */
@@ -47,13 +67,20 @@ public final class ContractRule implements Rule {
   /** An empty contract stands for all. */
   private record Key(MeshId mesh, String contract, String function) {}
 
+  private record Accepted(MeshId mesh, Subject subject, String error) {}
+
   /** The calls of a function. */
   private static final class History {
+    final String contract;
     final UsualReverts usualReverts = new UsualReverts();
     final RecentValues gasUsed = new RecentValues(64);
     final RecentValues sufficientLimits = new RecentValues(64);
     final Map<Subject, Streak> senders = new HashMap<>();
     long usedAt;
+
+    History(String contract) {
+      this.contract = contract;
+    }
   }
 
   /** A sender's consecutive reverted calls. */
@@ -66,7 +93,10 @@ public final class ContractRule implements Rule {
     int outOfGas;
   }
 
-  public ContractRule(Reporter reporter, Runnable onActiveDropped) {
+  public ContractRule(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
+    rejections = new Observations(REVERT, nodes, reporter, any -> false);
+    gasLimits =
+        new Observations(KindNames.OUT_OF_GAS, nodes, reporter, it -> it.evidence().size() == 1);
     this.reporter = reporter;
     contracts = new BoundedMap<>(MAX_CONTRACTS, history -> history.usedAt, reporter::countDropped);
     this.functions =
@@ -92,18 +122,111 @@ public final class ContractRule implements Rule {
         });
   }
 
-  public void add(ContractCalls.Call call, Subject sender, long now) {
-    Key ofAll = new Key(call.mesh(), "", call.function());
-    add(call, sender, functions.getOrAdd(ofAll, any -> new History(), now), now);
-    boolean isSuccess = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS);
-    if (call.isEstimate() || (call.isOfClient() && isSuccess)) {
-      Key ofOne = new Key(call.mesh(), call.contract(), call.function());
-      add(call, sender, contracts.getOrAdd(ofOne, any -> new History(), now), now);
+  @Override
+  public void evaluate(long now) {
+    accepted.values().removeIf(at -> now - at > MAX_ACCEPTED_GAP);
+    rejections.verify(now);
+    gasLimits.verify(now);
+  }
+
+  @Override
+  public void accept(FindingReport report, long now) {
+    if (report.kind().equals(REVERT)) {
+      for (Criterion each : report.criteria()) {
+        accepted.put(new Accepted(report.mesh(), report.subjects().get(0), each.value()), now);
+      }
     }
   }
 
-  private void add(ContractCalls.Call call, Subject sender, History history, long now) {
+  /** {@code node} is the sender, unless that is an account. */
+  void add(ContractCalls.Call call, Subject sender, Node node, long now) {
+    Key ofAll = new Key(call.mesh(), "", call.function());
+    add(call, sender, node, functions.getOrAdd(ofAll, any -> new History(""), now), now);
+    boolean isSuccess = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS);
+    if (call.isEstimate() || (call.isOfClient() && isSuccess)) {
+      Key ofOne = new Key(call.mesh(), call.contract(), call.function());
+      add(
+          call,
+          sender,
+          node,
+          contracts.getOrAdd(ofOne, any -> new History(call.contract()), now),
+          now);
+    }
+    boolean isOutOfGas = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS);
+    if (!gasLimits.isEmpty() && !call.isEstimate() && (isSuccess || isOutOfGas)) {
+      String name = criterionOf(call, sender, "").name();
+      gasLimits.add(
+          node,
+          it -> it.name().equals(name),
+          isSuccess ? Outcome.HEALTHY : Outcome.FAULTY,
+          call.end(),
+          now);
+    }
+  }
+
+  /** The call that must succeed. Its value is the error. */
+  private static Criterion criterionOf(ContractCalls.Call call, Subject subject, String contract) {
+    boolean isNode = subject instanceof Subject.OfNode;
+    String name = (isNode ? "" : subject.text() + ": ") + contract + " " + call.function();
+    return new Criterion(
+        isNode ? subject.text() : "",
+        name.strip() + (call.isEstimate() ? ESTIMATE : ""),
+        call.isReverted() ? errorOf(call) : "",
+        call.isReverted());
+  }
+
+  private static String errorOf(ContractCalls.Call call) {
+    return call.function() + " " + call.errorCode();
+  }
+
+  /**
+   * Returns whether an open finding waits for such a call. A transaction stands for its estimate.
+   */
+  private boolean observe(
+      ContractCalls.Call call,
+      Subject subject,
+      Node node,
+      History history,
+      Outcome outcome,
+      long now) {
+    if (rejections.isEmpty()) {
+      return false;
+    }
+    String name = criterionOf(call, subject, history.contract).name();
+    return rejections.add(
+        node,
+        it -> it.name().equals(name) || it.name().equals(name + ESTIMATE),
+        outcome,
+        call.end(),
+        now);
+  }
+
+  private void add(ContractCalls.Call call, Subject sender, Node node, History history, long now) {
     history.usedAt = now;
+    if (call.isReverted() && isAccepted(call, sender, now)) {
+      history.usualReverts.add(call);
+      history.senders.remove(sender);
+      return;
+    }
+    boolean isAlerting =
+        observe(
+            call,
+            sender,
+            node,
+            history,
+            call.isReverted() ? Outcome.FAULTY : Outcome.RECOVERED,
+            now);
+    if (!rejections.isEmpty()) { // a few senders may succeed while most are rejected
+      Subject function = new Subject.OfFunction(nameOf(call));
+      isAlerting |=
+          observe(
+              call,
+              function,
+              node,
+              history,
+              call.isReverted() ? Outcome.SUSPECT : Outcome.HEALTHY,
+              now);
+    }
     if (!history.senders.containsKey(sender)
         && !reporter.admits(history.senders.size(), MAX_SENDERS)) {
       history.senders.values().removeIf(each -> each.reverts.isEmpty());
@@ -112,6 +235,7 @@ public final class ContractRule implements Rule {
       }
     }
     Streak streak = history.senders.computeIfAbsent(sender, any -> new Streak());
+    streak.isReported |= isAlerting && !streak.reverts.isEmpty();
     boolean isStale = now - streak.lastAt > 2 * WINDOW;
     if (!streak.reverts.isEmpty() && (!call.isReverted() || isStale)) {
       endStreak(call, sender, streak, history, call.isEstimate() && !isStale);
@@ -141,6 +265,13 @@ public final class ContractRule implements Rule {
     }
   }
 
+  private boolean isAccepted(ContractCalls.Call call, Subject sender, long now) {
+    return !accepted.isEmpty()
+        && Stream.of(sender, new Subject.OfFunction(nameOf(call)))
+            .anyMatch(
+                it -> accepted.replace(new Accepted(call.mesh(), it, errorOf(call)), now) != null);
+  }
+
   /** Reverts enter the baseline, unless they were reported as a fault. */
   private void endStreak(
       ContractCalls.Call call,
@@ -155,10 +286,7 @@ public final class ContractRule implements Rule {
       ended.stream().limit(8).forEach(history.usualReverts::add);
     }
     streak.reverts.removeAll(ended);
-    if (streak.reverts.isEmpty() && streak.isReported) {
-      streak.isReported = false;
-      reporter.end(findingKey, call.end());
-    }
+    streak.isReported &= !streak.reverts.isEmpty();
   }
 
   private void reverted(
@@ -196,14 +324,20 @@ public final class ContractRule implements Rule {
                     .toList());
       }
       Sentence sentence = call.error().isEmpty() ? Sentence.REJECTED : Sentence.REJECTED_WITH_ERROR;
-      reporter.report(
+      // A contract may never be called again, so it counts only if the others hide it.
+      History ofAll = functions.get(new Key(call.mesh(), "", call.function()));
+      Streak anywhere = ofAll == null ? null : ofAll.senders.get(sender);
+      String contract = anywhere != null && anywhere.isReported ? "" : history.contract;
+      rejections.report(
           new Detection(
               findingKey,
               Confidence.VERY_LIKELY,
               reverts.get(0).end(),
               call.end(),
               sentence.with(function, isEveryone ? rejected : sender.text(), call.error()),
-              reverts.stream().map(ContractCalls.Call::span).toList()),
+              reverts.stream().map(ContractCalls.Call::span).toList(),
+              List.of(criterionOf(call, findingKey.subjects().get(0), contract))),
+          FindingLog.HOLD,
           now);
     }
   }
@@ -220,14 +354,16 @@ public final class ContractRule implements Rule {
     if (isFarTooLittle
         || (call.isOfClient() && streak.outOfGas >= MIN_REPEATS && call.gasLimit() >= 0)) {
       Sentence sentence = isFarTooLittle ? Sentence.OUT_OF_GAS : Sentence.KEEPS_RUNNING_OUT_OF_GAS;
-      reporter.report(
+      gasLimits.report(
           new Detection(
               FindingKey.of(call.mesh(), KindNames.OUT_OF_GAS, sender),
               Confidence.VERY_LIKELY,
               call.end(),
               call.end(),
               sentence.with(sender.text(), nameOf(call), (long) call.gasLimit(), usual),
-              List.of(call.span())),
+              List.of(call.span()),
+              List.of(criterionOf(call, sender, ""))),
+          FindingLog.HOLD,
           now);
     }
   }

@@ -5,9 +5,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Observations;
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
@@ -16,17 +19,22 @@ import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.RecentValues;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Status;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds a client's transactions that get into no block, and says why. Each poll for a receipt names
@@ -53,7 +61,7 @@ public final class TransactionRule implements Rule {
   /** Clients poll as rarely as every 15 s, and may pause between transactions. */
   private static final long KEEP_FOR = MINUTE;
 
-  private final Reporter reporter;
+  private final Map<String, Observations> byKind = new LinkedHashMap<>();
   private final BoundedMap<Key, History> clients;
   private final BoundedMap<AccountKey, LatestCommit> commits;
 
@@ -73,12 +81,9 @@ public final class TransactionRule implements Rule {
 
   private record Key(MeshId mesh, Subject client, String chain) {}
 
-  /** A finding ends once this nonce of the account, or a later one, is in a block. */
-  private record Blockage(String account, double nonce) {}
-
   private static final class History {
     final RecentValues waits = new RecentValues(64);
-    final Map<String, Blockage> reported = new HashMap<>();
+    boolean isBlocked;
     int feeRejections;
     double rejectedFee;
     long firstRejectedAt;
@@ -115,12 +120,13 @@ public final class TransactionRule implements Rule {
 
   private record Cause(String kind, Confidence confidence, Statement statement) {}
 
-  public TransactionRule(Reporter reporter, Runnable onActiveDropped) {
-    this.reporter = reporter;
+  public TransactionRule(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
+    Stream.of(KindNames.LOW_FEE, KindNames.NONCE_GAP, KindNames.STUCK_TRANSACTION)
+        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> false)));
     commits = new BoundedMap<>(MAX_ACCOUNTS, commit -> commit.at, reporter::countDropped);
     this.clients =
         new BoundedMap<Key, History>(MAX_CLIENTS, history -> history.usedAt, onActiveDropped)
-            .sparing(history -> !history.reported.isEmpty() || history.feeRejections > 0);
+            .sparing(history -> history.isBlocked || history.feeRejections > 0);
   }
 
   @Override
@@ -129,11 +135,20 @@ public final class TransactionRule implements Rule {
     spans.add(SpanNames.LEDGER_RECEIPT_POLL, this::onPoll);
   }
 
+  @Override
+  public void evaluate(long now) {
+    byKind.values().forEach(each -> each.verify(now));
+  }
+
   /** A client that raises its fee after a rejection fires no alert. */
   private void onSubmission(Span span, Node node, long now) {
     History history = historyOf(span, node, now);
-    if (!text(span, AttributeNames.LEDGER_TRANSACTION_REJECTION)
-        .equals(EnumValues.LEDGER_TRANSACTION_REJECTION_FEE_TOO_LOW)) {
+    String rejection = text(span, AttributeNames.LEDGER_TRANSACTION_REJECTION);
+    boolean isTooLow = rejection.equals(EnumValues.LEDGER_TRANSACTION_REJECTION_FEE_TOO_LOW);
+    if (isTooLow || (rejection.isEmpty() && span.status().code() != Status.Code.ERROR)) {
+      observe(span, node, Double::isNaN, isTooLow ? Outcome.FAULTY : Outcome.HEALTHY, now);
+    }
+    if (!isTooLow) {
       history.feeRejections = 0;
       return;
     }
@@ -160,12 +175,14 @@ public final class TransactionRule implements Rule {
       case EnumValues.LEDGER_TRANSACTION_OUTCOME_COMMITTED,
           EnumValues.LEDGER_TRANSACTION_OUTCOME_REVERTED -> {
         rememberCommit(span, node, age, now);
-        onReceipt(span, node, history, age);
+        onReceipt(span, node, history, age, now);
       }
       case EnumValues.LEDGER_TRANSACTION_OUTCOME_PENDING -> {
-        if (age > MIN_WAIT
-            && span.endEpochNanos() > history.unblockedAt
-            && !isNonceCommitted(span, node, age)) {
+        double nonce = blockingNonceOf(span);
+        if (isNonceCommitted(span, node, age)) {
+          observe(span, node, awaited -> awaited <= nonce, Outcome.RECOVERED, now);
+        } else if (age > MIN_WAIT && span.endEpochNanos() > history.unblockedAt) {
+          observe(span, node, awaited -> awaited == nonce, Outcome.FAULTY, now);
           causeOf(span, node, history, age)
               .ifPresent(cause -> report(cause, span.startEpochNanos() - age, span, node, now));
         }
@@ -195,16 +212,11 @@ public final class TransactionRule implements Rule {
         && commit.at > poll.startEpochNanos() - age;
   }
 
-  private void onReceipt(Span span, Node node, History history, long age) {
-    Blockage committed = blockageOf(span);
-    for (String kind : List.copyOf(history.reported.keySet())) {
-      Blockage blockage = history.reported.get(kind);
-      if (blockage.account().equals(committed.account())
-          && !(committed.nonce() < blockage.nonce())) {
-        history.reported.remove(kind);
-        history.unblockedAt = span.endEpochNanos();
-        reporter.end(node.findingKey(kind), span.endEpochNanos());
-      }
+  private void onReceipt(Span span, Node node, History history, long age, long now) {
+    double nonce = blockingNonceOf(span);
+    if (observe(span, node, awaited -> !(nonce < awaited), Outcome.RECOVERED, now)) {
+      history.isBlocked = false;
+      history.unblockedAt = span.endEpochNanos();
     }
     if (span.startEpochNanos() - age >= history.unblockedAt) { // a blocked one is not usual
       history.waits.add(age);
@@ -249,26 +261,47 @@ public final class TransactionRule implements Rule {
   }
 
   private void report(Cause cause, long since, Span span, Node node, long now) {
-    historyOf(span, node, now).reported.put(cause.kind(), blockageOf(span));
-    reporter.report(
-        new Detection(
-            node.findingKey(cause.kind()),
-            cause.confidence(),
-            since,
-            span.endEpochNanos(),
-            cause.statement(),
-            List.of(SpanRef.of(span, node.name()))),
-        KEEP_FOR,
-        now);
+    historyOf(span, node, now).isBlocked = true;
+    boolean isPoll = span.name().equals(SpanNames.LEDGER_RECEIPT_POLL);
+    String nonce = Double.toString(isPoll ? blockingNonceOf(span) : Double.NaN);
+    byKind
+        .get(cause.kind())
+        .report(
+            new Detection(
+                node.findingKey(cause.kind()),
+                cause.confidence(),
+                since,
+                span.endEpochNanos(),
+                cause.statement(),
+                List.of(SpanRef.of(span, node.name())),
+                List.of(new Criterion(node.name(), accountOf(span), nonce, false))),
+            KEEP_FOR,
+            now);
   }
 
-  private static Blockage blockageOf(Span span) {
+  /** A finding ends once its nonce of the account, or a later one, is in a block. */
+  private boolean observe(
+      Span span, Node node, DoublePredicate isNonce, Outcome outcome, long now) {
+    Predicate<Criterion> isAbout =
+        it -> it.name().equals(accountOf(span)) && isNonce.test(Double.parseDouble(it.value()));
+    boolean isAwaited = false;
+    for (Observations each : byKind.values()) {
+      isAwaited |= each.add(node, isAbout, outcome, span.endEpochNanos(), now);
+    }
+    return isAwaited;
+  }
+
+  private static String accountOf(Span span) {
+    return text(span, AttributeNames.LEDGER_TRANSACTION_SENDER)
+        + "@"
+        + text(span, AttributeNames.LEDGER_CHAIN_ID);
+  }
+
+  private static double blockingNonceOf(Span span) {
     double blocker = Attributes.number(span, AttributeNames.LEDGER_BLOCKER_NONCE);
-    return new Blockage(
-        text(span, AttributeNames.LEDGER_TRANSACTION_SENDER),
-        Double.isNaN(blocker)
-            ? Attributes.number(span, AttributeNames.LEDGER_TRANSACTION_NONCE)
-            : blocker);
+    return Double.isNaN(blocker)
+        ? Attributes.number(span, AttributeNames.LEDGER_TRANSACTION_NONCE)
+        : blocker;
   }
 
   private History historyOf(Span span, Node node, long now) {

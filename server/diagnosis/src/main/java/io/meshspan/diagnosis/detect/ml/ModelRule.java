@@ -1,28 +1,40 @@
 package io.meshspan.diagnosis.detect.ml;
 
 import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.report.Observations;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds why a model's inferences are slow or fail: repeated loads, large inputs or contention. */
 public final class ModelRule implements Rule {
   private static final int MAX_MODELS = 5_000;
   private static final int MAX_NAME = 200;
 
-  private final Reporter reporter;
+  private final Map<String, Observations> byKind = new LinkedHashMap<>();
   private final BoundedMap<ModelKey, WatchedModel> models;
 
   /** Has the process, because a program that is started again must load its model again. */
   private record ModelKey(Node node, String process, String name) {}
 
-  public ModelRule(Reporter reporter, Runnable onModelDropped) {
-    this.reporter = reporter;
+  public ModelRule(Nodes nodes, Reporter reporter, Runnable onModelDropped) {
+    Stream.of(
+            KindNames.RELOADED_MODEL,
+            KindNames.OVERSIZED_INPUT,
+            KindNames.LARGER_INPUTS,
+            KindNames.INFERENCE_CONTENTION)
+        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> false)));
     models = new BoundedMap<>(MAX_MODELS, WatchedModel::lastSeenAt, onModelDropped);
   }
 
@@ -34,11 +46,21 @@ public final class ModelRule implements Rule {
         SpanNames.ML_INFERENCE, (span, node, now) -> model(span, node, now).onInference(span, now));
   }
 
+  @Override
+  public void evaluate(long now) {
+    byKind.values().forEach(each -> each.verify(now));
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    models.values().forEach(each -> each.accept(accepted.kind(), now));
+  }
+
   private WatchedModel model(Span span, Node node, long now) {
     String name = Texts.shortened(Attributes.text(span, AttributeNames.ML_MODEL_NAME), MAX_NAME);
     return models.getOrAdd(
         new ModelKey(node, node.process().run(), name),
-        key -> new WatchedModel(reporter, node, name),
+        key -> new WatchedModel(byKind, node, name),
         now);
   }
 }

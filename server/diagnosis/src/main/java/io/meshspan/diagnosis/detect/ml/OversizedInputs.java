@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.detect.ml;
 
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
@@ -24,6 +25,10 @@ final class OversizedInputs {
   }
 
   void onInference(ModelCall call, long size, long now) {
+    if (!call.isFailed() || size > largestSuccess) {
+      reporter.observe(
+          KindNames.OVERSIZED_INPUT, call.isFailed() ? Outcome.FAULTY : Outcome.HEALTHY, now);
+    }
     if (!call.isFailed()) {
       largestSuccess = Math.max(largestSuccess, size);
       failsAtAnySize = false;
@@ -49,7 +54,8 @@ final class OversizedInputs {
       Statement statement =
           Sentence.OVERSIZED_INPUT.with(
               reporter.node(), reporter.model(), failures, smallestFailure, largestSuccess);
-      reporter.report(KindNames.OVERSIZED_INPUT, since, call, statement, now);
+      reporter.report(
+          KindNames.OVERSIZED_INPUT, since, ModelReporter.SUSTAINED, call, statement, "", now);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.detect.ml;
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
@@ -38,13 +39,19 @@ final class Reloads {
     mayBeWarmUp = reporter.model().matches("v?[\\d.]+");
   }
 
-  void onInference(ModelCall inference) {
+  void onInference(ModelCall inference, long now) {
+    if (inferenceNanos > 0 && !inference.isFailed()) { // it needed no load of its own
+      reporter.observe(KindNames.RELOADED_MODEL, Outcome.HEALTHY, now);
+    }
     inferenceNanos += Math.max(1, inference.duration());
   }
 
   void onLoad(ModelCall load, boolean hasParent, long now) {
     if (load.isFailed() || load.duration() < MIN_LOAD) {
       return;
+    }
+    if (previous != null && inferenceNanos > 0 && inferenceNanos <= previous.duration()) {
+      reporter.observe(KindNames.RELOADED_MODEL, Outcome.FAULTY, now);
     }
     if (previous != null) {
       boolean isOfAnotherRequest =
@@ -73,7 +80,7 @@ final class Reloads {
               Duration.ofNanos(load.end() - since),
               Duration.ofNanos(loadNanos / loads));
       long hintFor = mayBeWarmUp ? MAX_WARM_UP : ModelReporter.SUSTAINED;
-      reporter.report(KindNames.RELOADED_MODEL, since, hintFor, load, statement, now);
+      reporter.report(KindNames.RELOADED_MODEL, since, hintFor, load, statement, "", now);
     }
   }
 }

@@ -2,11 +2,13 @@ package io.meshspan.diagnosis.detect.ml;
 
 import io.meshspan.diagnosis.support.RecentValues;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** A model's usual time by batch size. An item of a large batch costs less than a single one. */
 final class UsualDurations {
@@ -30,6 +32,17 @@ final class UsualDurations {
       samples.removeFirst();
     }
     medians.clear();
+  }
+
+  /** Pairs of a size class and its median. */
+  LongStream toNumbers() {
+    computeMedians();
+    return medians.entrySet().stream()
+        .flatMapToLong(it -> LongStream.of(it.getKey(), it.getValue()));
+  }
+
+  void restore(long sizeClass, long itemNanos) {
+    samples.addAll(Collections.nCopies(MIN_SAMPLES, new Sample(sizeClass, itemNanos)));
   }
 
   /** The usual nanoseconds for a batch like this; its own if nothing is known. */

@@ -1,10 +1,11 @@
 package io.meshspan.diagnosis.detect.ml;
 
-import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Observations;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
+import java.util.Map;
 
 /** One model in one process. */
 public final class WatchedModel {
@@ -16,7 +17,7 @@ public final class WatchedModel {
   private final Slowdown contention;
   private long lastSeenAt;
 
-  public WatchedModel(Reporter findings, Node node, String name) {
+  public WatchedModel(Map<String, Observations> findings, Node node, String name) {
     ModelReporter reporter = new ModelReporter(findings, node, name);
     this.node = node;
     reloads = new Reloads(reporter);
@@ -41,11 +42,16 @@ public final class WatchedModel {
   public void onInference(Span span, long now) {
     lastSeenAt = now;
     ModelCall call = ModelCall.of(span, node);
-    reloads.onInference(call);
+    reloads.onInference(call, now);
     oversizedBatches.onInference(call, call.size(), now);
     oversizedItems.onInference(call, call.itemSize(), now);
     largerInputs.onInference(call, now);
     contention.onInference(call, now);
+  }
+
+  void accept(String kind, long now) {
+    largerInputs.accept(kind, now);
+    contention.accept(kind, now);
   }
 
   public long lastSeenAt() {

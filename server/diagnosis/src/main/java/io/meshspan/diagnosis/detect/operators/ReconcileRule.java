@@ -1,15 +1,19 @@
 package io.meshspan.diagnosis.detect.operators;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
+import io.meshspan.diagnosis.report.Observations;
+import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
@@ -19,6 +23,7 @@ import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
@@ -26,10 +31,14 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the resources that a controller does not bring to their desired state. The controller does
@@ -61,6 +70,10 @@ public final class ReconcileRule implements Rule {
 
   private final Reporter reporter;
   private final BoundedMap<GroupKey, Group> groups;
+  private final Map<String, Observations> byKind = new LinkedHashMap<>();
+
+  /** Resources that were given up, and are tried again. No backlog shows them meanwhile. */
+  private final Set<String> retried = new HashSet<>();
 
   private record GroupKey(MeshId mesh, String controller, String kind) {}
 
@@ -73,7 +86,14 @@ public final class ReconcileRule implements Rule {
     long starvedAt;
   }
 
-  public ReconcileRule(Reporter reporter) {
+  public ReconcileRule(Nodes nodes, Reporter reporter) {
+    // A resource may be deleted, and a loop ends by falling silent.
+    Stream.of(
+            KindNames.STUCK_RECONCILE,
+            KindNames.EXHAUSTED_RETRIES,
+            KindNames.RECONCILE_LOOP,
+            KindNames.CONTESTED_RESOURCE)
+        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> true)));
     this.reporter = reporter;
     this.groups =
         new BoundedMap<GroupKey, Group>(
@@ -87,16 +107,36 @@ public final class ReconcileRule implements Rule {
     spans.add(SpanNames.MAPE_K_BACKLOG, this::onBacklog);
   }
 
+  @Override
+  public void evaluate(long now) {
+    byKind.values().forEach(each -> each.verify(now));
+    if (byKind.get(KindNames.EXHAUSTED_RETRIES).isEmpty()) {
+      retried.clear();
+    }
+  }
+
   private void onReconcile(Span span, Node node, long now) {
-    end(KindNames.STUCK_RECONCILE, span, node);
+    observeOthers(span, node, now);
+    observe(KindNames.STUCK_RECONCILE, Outcome.RECOVERED, span, node, now);
     if (text(span, AttributeNames.MAPE_K_RECONCILE_OUTCOME).equals("succeeded")) {
-      end(KindNames.EXHAUSTED_RETRIES, span, node);
+      observe(KindNames.EXHAUSTED_RETRIES, Outcome.RECOVERED, span, node, now);
+      retried.remove(nameOf(span));
       learn(span, node);
+    } else if (observe(KindNames.EXHAUSTED_RETRIES, Outcome.FAULTY, span, node, now)) {
+      retried.add(nameOf(span));
     }
     long count = count(span, AttributeNames.MAPE_K_REPEAT_COUNT);
     long time = nanos(span, AttributeNames.MAPE_K_REPEAT_TIME);
     String rival = text(span, AttributeNames.MAPE_K_REPEAT_RIVAL);
     boolean isLoop = rival.isEmpty();
+    observe(
+        KindNames.RECONCILE_LOOP,
+        count > 1 && isLoop ? Outcome.FAULTY : Outcome.HEALTHY,
+        span,
+        node,
+        now);
+    observe(
+        KindNames.CONTESTED_RESOURCE, isLoop ? Outcome.HEALTHY : Outcome.FAULTY, span, node, now);
     if (count < (isLoop ? MIN_LOOP : MIN_CONFLICTS) || time < MIN_SERIES_TIME) {
       return;
     }
@@ -147,9 +187,12 @@ public final class ReconcileRule implements Rule {
   private void onBacklog(Span span, Node node, long now) {
     long age = nanos(span, AttributeNames.MAPE_K_BACKLOG_AGE);
     String state = text(span, AttributeNames.MAPE_K_BACKLOG_STATE);
+    observeOthers(span, node, now);
     if (state.equals("running")) {
+      observe(KindNames.STUCK_RECONCILE, Outcome.FAULTY, span, node, now);
       onRunning(span, age, node, now);
     } else if (state.equals("exhausted")) {
+      retried.remove(nameOf(span));
       long size = count(span, AttributeNames.MAPE_K_BACKLOG_SIZE);
       String failure = text(span, AttributeNames.MAPE_K_BACKLOG_FAILURE);
       Statement statement =
@@ -162,7 +205,7 @@ public final class ReconcileRule implements Rule {
       report(
           detect(KindNames.EXHAUSTED_RETRIES, Confidence.CERTAIN, age, statement, span, node),
           span,
-          0,
+          MINUTE,
           now);
     }
   }
@@ -200,8 +243,11 @@ public final class ReconcileRule implements Rule {
     long end = Times.bounded(span.endEpochNanos());
     List<SpanRef> evidence = new ArrayList<>(List.of(SpanRef.of(span, node.name())));
     span.links().stream().limit(1).forEach(link -> evidence.add(SpanRef.of(link.traceId())));
+    long since = Times.bounded(end - age);
+    List<Criterion> criteria =
+        List.of(new Criterion("", nameOf(span), Long.toString(since), false));
     return new Detection(
-        keyOf(kind, span, node), confidence, Times.bounded(end - age), end, statement, evidence);
+        keyOf(kind, span, node), confidence, since, end, statement, evidence, criteria);
   }
 
   /** One defect often hits many resources. Those that begin together are one incident. */
@@ -227,7 +273,7 @@ public final class ReconcileRule implements Rule {
       return;
     }
 
-    reporter.report(detection, Math.max(FindingLog.HOLD, keepFor), now);
+    byKind.get(key.kind()).report(detection, Math.max(FindingLog.HOLD, keepFor), now);
     if (isNew) {
       // Resources that fail together have their controller in common.
       List<Place> controller =
@@ -247,13 +293,25 @@ public final class ReconcileRule implements Rule {
   }
 
   /** Neither another controller of the resource nor a late span ends a finding. */
-  private void end(String kind, Span span, Node node) {
-    Group group = groups.get(new GroupKey(node.mesh(), controllerOf(span), kind));
-    FindingKey key = keyOf(kind, span, node);
-    if (group != null && span.endEpochNanos() > group.open.getOrDefault(key, Long.MAX_VALUE)) {
-      group.open.remove(key);
-      reporter.end(key, span.endEpochNanos());
-    }
+  private boolean observe(String kind, Outcome outcome, Span span, Node node, long now) {
+    long end = span.endEpochNanos();
+    Predicate<Criterion> isAbout =
+        it -> it.name().equals(nameOf(span)) && end > Long.parseLong(it.value());
+    return byKind.get(kind).add(node, isAbout, outcome, end, now);
+  }
+
+  /** A controller that works on other resources would also report the fault of this one. */
+  private void observeOthers(Span span, Node node, long now) {
+    Predicate<Criterion> isOther =
+        it ->
+            it.name().startsWith(controllerOf(span) + ": ")
+                && !it.name().equals(nameOf(span))
+                && !retried.contains(it.name());
+    byKind.values().forEach(each -> each.add(node, isOther, Outcome.UNREPORTED, NEVER, now));
+  }
+
+  private static String nameOf(Span span) {
+    return controllerOf(span) + ": " + resourceOf(span);
   }
 
   private static FindingKey keyOf(String kind, Span span, Node node) {
