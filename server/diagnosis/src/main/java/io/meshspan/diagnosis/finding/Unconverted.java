@@ -23,7 +23,7 @@ final class Unconverted {
     if (is(
         kind,
         "stuck-consumer lagging-group empty-group rebalance-storm lost-records offset-reset lost-writes open-transaction lost-cluster failed-disk filling-disk failed-handshake expiring-certificate lost-leader stalled-log expired-sessions slow-disk fenced-broker stalled-partitions offline-partitions out-of-sync flapping-in-sync split-vote no-leader unstable-leader")) {
-      return true; // clusters
+      return false; // clusters
     }
     if (is(
         kind,
