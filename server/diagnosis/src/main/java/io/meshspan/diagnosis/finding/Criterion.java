@@ -10,7 +10,19 @@ package io.meshspan.diagnosis.finding;
  * @param isBaseline whether the value was learned. An operator may then accept a new level.
  */
 public record Criterion(String node, String name, String value, boolean isBaseline) {
+  static final String HOLD = "hold";
+
+  /** Stores a long hold time, in nanoseconds, so that it also applies after a restart. */
+  public static Criterion hold(long nanos) {
+    return new Criterion("", HOLD, Long.toString(nanos), false);
+  }
+
   public static Criterion of(String node, String name) {
     return new Criterion(node, name, "", false);
+  }
+
+  /** Its value as a number; 0 unless it is one. */
+  public long number() {
+    return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : 0;
   }
 }

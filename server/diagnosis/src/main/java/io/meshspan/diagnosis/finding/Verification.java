@@ -62,6 +62,9 @@ final class Verification {
     Verification restored = new Verification(finding.id());
     restored.onReport(savedAt, confirmationTime(finding), now);
     restored.hadGap = true;
+    finding.report().criteria().stream()
+        .filter(each -> each.name().equals(Criterion.HOLD))
+        .forEach(each -> restored.hold = Math.max(restored.hold, each.number()));
     return restored;
   }
 
@@ -107,7 +110,11 @@ final class Verification {
       }
       case UNKNOWN -> Optional.empty();
       // After a restart, a rule does not know the subjects that have not sent yet.
-      case GONE -> step(!hadGap || now - faultyAt > MAX_UNANSWERED, Event.UNWATCHED, lastSeen);
+      case GONE ->
+          step(
+              !hadGap || (now - faultyAt > MAX_UNANSWERED && !isSourceSilent()),
+              Event.UNWATCHED,
+              lastSeen);
       case HEALTHY -> step(isConfirmed(health.observedAt(), finding), Event.HEALTHY, lastSeen);
       case RECOVERED ->
           step(
@@ -142,6 +149,7 @@ final class Verification {
     if (finding.noDataSince().isEmpty()) {
       boolean isUnverified = isSourceSilent() || unanswered > Math.max(hold, MAX_UNANSWERED);
       hadGap |= isUnverified;
+      healthySince = isUnverified ? NEVER : healthySince;
       return step(isUnverified, Event.UNKNOWN, isSourceSilent() ? source.lastSeenAt() : answeredAt);
     }
     // A silent source has an alert of its own, which lasts until somebody forgets it.
