@@ -178,7 +178,7 @@ final class Rules {
     RingRule rings =
         rules.add(
             "servers", new RingRule(reporter, ring -> new RingNotes(ring, log, reporter::kinds)));
-    rules.add("servers", new DiskSpaceRule(reporter));
+    rules.add("servers", new DiskSpaceRule(nodes, reporter));
     rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, onOperationDropped));
     rules.add("models", new ModelRule(nodes, reporter, onOperationDropped));
     ActivityLog activities = rules.add("requests", new ActivityLog());

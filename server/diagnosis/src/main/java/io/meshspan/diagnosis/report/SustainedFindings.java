@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Findings that stay open while a condition holds in each evaluation. One is reported once the
- * condition has lasted beyond a single reading, and keeps the sentence of its worst evaluation.
+ * Reports a condition once it has lasted beyond a single reading, with the sentence of its worst
+ * evaluation. Its rule must verify the finding.
  */
 public final class SustainedFindings {
   private final Reporter reporter;
@@ -36,7 +36,8 @@ public final class SustainedFindings {
     Episode<Detection> episode = open.computeIfAbsent(key, any -> new Episode<>(now));
     episode.add(detection, now, (double) size, limits);
     boolean isOneReading = detection.lastSeen() == episode.first().lastSeen();
-    if (episode.hasLasted(limits) && (!isOneReading || limits.isImmediate())) {
+    if (reporter.isOpen(key)
+        || (episode.hasLasted(limits) && (!isOneReading || limits.isImmediate()))) {
       reporter.report(
           new Detection(
               key,
@@ -44,18 +45,19 @@ public final class SustainedFindings {
               episode.first().since(),
               detection.lastSeen(),
               episode.worst().statement(),
-              episode.first().evidence()),
+              episode.first().evidence(),
+              detection.criteria()),
           now);
     }
   }
 
+  /** Whether the condition holds, or its finding is open. */
   public boolean isOpen(FindingKey findingKey) {
-    return open.containsKey(findingKey);
+    return open.containsKey(findingKey) || reporter.isOpen(findingKey);
   }
 
-  /** Ends the findings that were not passed to {@link #accept} in this evaluation. */
+  /** Forgets the conditions that were not passed to {@link #accept} in this evaluation. */
   public void endUnseen() {
-    open.keySet().stream().filter(key -> !seen.contains(key)).forEach(reporter::expire);
     open.keySet().retainAll(seen);
     seen.clear();
   }

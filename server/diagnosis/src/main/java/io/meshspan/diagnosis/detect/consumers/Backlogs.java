@@ -64,6 +64,10 @@ final class Backlogs {
     return hasStalled && hasHealthy;
   }
 
+  boolean areCatchingUp() {
+    return trends.values().stream().allMatch(LagTrend::isCatchingUp);
+  }
+
   /** A backlog that grows while it is read; that of the whole group if possible. */
   Optional<Backlog> growing() {
     for (Map.Entry<List<PartitionProgress>, LagTrend> each : trends.entrySet()) {

@@ -3,7 +3,9 @@ package io.meshspan.diagnosis.detect.consumers;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -54,6 +56,28 @@ final class BlockingTransactions {
     }
   }
 
+  /** A transaction is open while the stable offset of a partition that it blocks stays. */
+  void onLogStatus(List<LogStatus> logs, long now) {
+    reporter.verify(
+        KindNames.OPEN_TRANSACTION,
+        open ->
+            Health.ofAll(
+                logs.stream()
+                    .filter(any -> open.mesh().equals(mesh))
+                    .flatMap(
+                        log ->
+                            open.criteria().stream()
+                                .filter(it -> it.name().equals(log.partition()))
+                                .map(
+                                    it -> {
+                                      if (log.stable() != it.number()) {
+                                        return Health.recovered(now);
+                                      }
+                                      return open.isHint() ? Health.UNKNOWN : Health.FAULTY;
+                                    }))),
+        now);
+  }
+
   /** Reports the transaction that holds up a stuck group, and returns whether there is one. */
   boolean report(Detection stuck, List<PartitionProgress> partitions, long now) {
     List<String> blocked =
@@ -64,6 +88,14 @@ final class BlockingTransactions {
     if (blocked.isEmpty()) {
       return false;
     }
+    List<Criterion> criteria =
+        partitions.stream()
+            .filter(PartitionProgress::isBlocked)
+            .map(PartitionProgress::lag)
+            .map(
+                it ->
+                    new Criterion("", it.partition(), "" + it.log().orElseThrow().stable(), false))
+            .toList();
     Detection detection =
         byId.values().stream()
             .filter(
@@ -73,7 +105,7 @@ final class BlockingTransactions {
             .min(
                 Comparator.comparingLong(
                     each -> each.transaction().at() - each.transaction().ageNanos()))
-            .map(each -> named(each, stuck, blocked))
+            .map(each -> named(each, stuck, blocked, criteria))
             .orElseGet(
                 () ->
                     new Detection(
@@ -82,13 +114,15 @@ final class BlockingTransactions {
                         stuck.since(),
                         stuck.lastSeen(),
                         Sentence.UNKNOWN_TRANSACTION.with(blocked),
-                        stuck.evidence()));
+                        stuck.evidence(),
+                        criteria));
     reporter.report(detection, CURRENT, now);
     reporter.topology().dependsOn(stuck.findingKey(), Place.of(detection.findingKey()));
     return true;
   }
 
-  private Detection named(Report report, Detection stuck, List<String> blocked) {
+  private Detection named(
+      Report report, Detection stuck, List<String> blocked, List<Criterion> criteria) {
     OpenTransaction open = report.transaction();
     long left = open.timeoutNanos() - open.ageNanos();
     return new Detection(
@@ -101,7 +135,8 @@ final class BlockingTransactions {
             Duration.ofNanos(open.ageNanos()),
             blocked,
             left > 0 ? Sentence.TIMES_OUT_IN.with(Duration.ofNanos(left)) : ""),
-        List.of(report.ref()));
+        List.of(report.ref()),
+        criteria);
   }
 
   private FindingKey keyOf(Subject subject) {

@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Statement;
@@ -27,6 +28,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +51,9 @@ public final class ConsumerGroups {
     final PartitionLosses logs;
     long watchedSince = Times.NEVER;
     long seenAt;
+
+    /** Since when its reports arrive without a gap. */
+    long steadySince;
 
     WatchedCluster(MeshId mesh) {
       this.mesh = mesh;
@@ -95,7 +100,9 @@ public final class ConsumerGroups {
   public void onLogStatus(Span span, Node node, long now) {
     WatchedCluster cluster = cluster(node.mesh(), now);
     long at = timeOf(span, node);
-    LogStatus.read(at, node.name(), fieldsOf(span)).forEach(cluster.lags::add);
+    List<LogStatus> statuses = LogStatus.read(at, node.name(), fieldsOf(span));
+    statuses.forEach(cluster.lags::add);
+    cluster.transactions.onLogStatus(statuses, now);
     cluster.logs.onLogStatus(fieldsOf(span), at, SpanRef.of(span, node.name()), now);
   }
 
@@ -141,6 +148,56 @@ public final class ConsumerGroups {
     }
   }
 
+  void accept(FindingReport accepted) {
+    groupOf(accepted).ifPresent(group -> group.accept(accepted.kind()));
+  }
+
+  private Optional<WatchedGroup> groupOf(FindingReport finding) {
+    return Optional.ofNullable(clusters.get(finding.mesh()))
+        .map(it -> it.groups.get(finding.subjects().get(0).text()));
+  }
+
+  /** Closes the findings of deleted groups and topics. Other answers come with a status. */
+  void verify(long now) {
+    for (String kind : WatchedGroup.KINDS) {
+      reporter.verify(kind, open -> isDeleted(open) ? Health.GONE : Health.UNKNOWN, now);
+    }
+    reporter.verify(
+        KindNames.OPEN_TRANSACTION,
+        open -> areLogsDeleted(open) ? Health.GONE : Health.UNKNOWN,
+        now);
+    reporter.verify(KindNames.OFFSET_RESET, open -> Health.healthy(now), now); // it is one event
+  }
+
+  private boolean isDeleted(FindingReport open) {
+    Optional<WatchedGroup> group = groupOf(open);
+    return isOverdue(
+        open,
+        group.map(WatchedGroup::seenAt).orElse(Times.NEVER),
+        group.map(WatchedGroup::maxSilence).orElse(WatchedGroup.KEEP_UNUSED));
+  }
+
+  private boolean areLogsDeleted(FindingReport open) {
+    return Stream.ofNullable(clusters.get(open.mesh()))
+        .anyMatch(
+            cluster ->
+                open.criteria().stream()
+                    .allMatch(
+                        it ->
+                            isOverdue(
+                                open, cluster.logs.reportedAt(it.name()), WatchedGroup.KEEP)));
+  }
+
+  /** Whether the cluster has long reported only other subjects, and no witness is missing. */
+  private boolean isOverdue(FindingReport open, long seenAt, long maxSilence) {
+    WatchedCluster cluster = clusters.get(open.mesh());
+    return cluster != null
+        && cluster.seenAt - Math.max(seenAt, cluster.steadySince) > maxSilence
+        && open.evidence().stream()
+            .flatMap(it -> nodes.named(open.mesh(), it.node()).stream())
+            .noneMatch(it -> it.isMember() && it.state().isMissing());
+  }
+
   public void forgetUnreported(long now) {
     if (Math.abs(now - cleanedAt) > MINUTE) {
       cleanedAt = now;
@@ -183,6 +240,7 @@ public final class ConsumerGroups {
 
   private WatchedCluster cluster(MeshId mesh, long now) {
     WatchedCluster cluster = clusters.getOrAdd(mesh, WatchedCluster::new, now);
+    cluster.steadySince = now - cluster.seenAt > MINUTE ? now : cluster.steadySince;
     cluster.seenAt = now;
     return cluster;
   }

@@ -41,6 +41,12 @@ public final class ConsumerRule implements Rule {
   @Override
   public void evaluate(long now) {
     groups.forgetUnreported(now);
+    groups.verify(now);
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    groups.accept(accepted);
   }
 
   public ConsumerGroups groups() {

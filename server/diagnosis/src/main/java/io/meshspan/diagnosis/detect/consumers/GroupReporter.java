@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,8 +53,17 @@ record GroupReporter(
     return reporter.isOpen(keyOf(kind));
   }
 
-  void end(String kind) {
-    reporter.expire(keyOf(kind));
+  /** Answers for a finding that this status has not confirmed. A hint needs a report to go on. */
+  void verify(String kind, Function<FindingReport, Health> check, long now) {
+    reporter
+        .find(keyOf(kind))
+        .ifPresent(
+            open -> {
+              Health health = check.apply(open);
+              if (!open.isHint() || !health.equals(Health.FAULTY)) {
+                reporter.answer(open.findingKey(), health, now);
+              }
+            });
   }
 
   /**
@@ -78,7 +89,13 @@ record GroupReporter(
             .toList();
     reporter.report(
         new Detection(
-            key, found.confidence(), found.since(), found.lastSeen(), found.statement(), evidence),
+            key,
+            found.confidence(),
+            found.since(),
+            found.lastSeen(),
+            found.statement(),
+            evidence,
+            found.criteria()),
         keepFor,
         now);
     reporter.annotate(

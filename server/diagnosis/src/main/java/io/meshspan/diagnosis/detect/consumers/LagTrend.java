@@ -35,6 +35,7 @@ final class LagTrend {
   private long steadyLag;
 
   private boolean isFallingBehind;
+  private boolean isShort;
 
   void add(List<PartitionProgress> partitions, long minLag, boolean isReported, long at) {
     Sample sample = sampleOf(partitions, at);
@@ -61,7 +62,8 @@ final class LagTrend {
               : growsInEachPeriod() && (isReported || getsOlder(partitions));
     }
     committed = sample.committed();
-    isFallingBehind &= nanos >= minLag;
+    isShort = nanos < minLag;
+    isFallingBehind &= !isShort;
   }
 
   private static Sample sampleOf(List<PartitionProgress> partitions, long at) {
@@ -103,6 +105,14 @@ final class LagTrend {
 
   boolean isFallingBehind() {
     return isFallingBehind;
+  }
+
+  /** Whether the lag is short, or the backlog has clearly shrunk over all periods. */
+  boolean isCatchingUp() {
+    Sample first = samples.get(0);
+    return isShort
+        || (samples.size() > PERIODS
+            && first.backlog() - last().backlog() > MIN_GROWTH * (last().end() - first.end()));
   }
 
   long since() {

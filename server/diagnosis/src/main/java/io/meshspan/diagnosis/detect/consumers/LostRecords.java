@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Sentence;
@@ -68,7 +69,8 @@ final class LostRecords {
             lostAt,
             lostAt,
             Sentence.LOST_RECORDS.with(records, topics, findings.group()),
-            evidence),
+            evidence,
+            List.of(Criterion.hold(keepFor))),
         Optional.empty(),
         List.of(),
         lostAt + keepFor - at,

@@ -62,6 +62,11 @@ final class PartitionLosses {
     return log == null ? NEVER : log.replacedAt;
   }
 
+  long reportedAt(String partition) {
+    Log log = logs.get(partition);
+    return log == null ? NEVER : log.at;
+  }
+
   void onLogStatus(SpanFields span, long at, SpanRef ref, long now) {
     List<String> names = span.texts(CONSUMER_GROUP_PARTITIONS);
     long[] ids = span.numbers(CONSUMER_GROUP_LOG_IDS, names.size());

@@ -5,6 +5,9 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Sentence;
@@ -16,21 +19,31 @@ import io.meshspan.model.consumers.MemberChange;
 import io.meshspan.model.consumers.PartitionLag;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Decides at each report of a group which findings it has. */
 final class WatchedGroup {
+  static final List<String> KINDS =
+      List.of(
+          KindNames.STUCK_CONSUMER,
+          KindNames.LAGGING_GROUP,
+          KindNames.EMPTY_GROUP,
+          KindNames.REBALANCE_STORM,
+          KindNames.LOST_RECORDS);
+
   /** Bridges a move to another coordinator. */
-  private static final long KEEP = ConsumerCluster.CURRENT_NANOS;
+  static final long KEEP = ConsumerCluster.CURRENT_NANOS;
 
   /**
    * A coordinator of many groups reports those that are unused for an hour only every ten minutes.
    */
-  private static final long KEEP_UNUSED = 15 * MINUTE;
+  static final long KEEP_UNUSED = 15 * MINUTE;
 
   /** So many reports show which offsets move, and whether the timestamps can be trusted. */
   private static final int FIRST_REPORTS = 3;
@@ -56,8 +69,11 @@ final class WatchedGroup {
 
   private boolean mayHaveEarlierLag;
 
-  /** An open {@code empty-group} ends for its lag only if the threshold is raised. */
-  private long lastMinLag = Long.MAX_VALUE;
+  /** The limits at the last report. An open finding ends for its lag only if they are raised. */
+  private GroupLimits lastLimits;
+
+  private long acceptedLag;
+  private long acceptedAbsence = NEVER;
 
   WatchedGroup(
       GroupReporter findings,
@@ -79,16 +95,25 @@ final class WatchedGroup {
   }
 
   boolean hasFinding() {
-    return Stream.of(
-            KindNames.STUCK_CONSUMER,
-            KindNames.LAGGING_GROUP,
-            KindNames.EMPTY_GROUP,
-            KindNames.REBALANCE_STORM)
-        .anyMatch(findings::isOpen);
+    return KINDS.stream().anyMatch(findings::isOpen);
   }
 
   long seenAt() {
     return seenAt;
+  }
+
+  /** How long its coordinator may take to report it again. */
+  long maxSilence() {
+    return lag == null || lag.idleNanos() > 55 * MINUTE ? KEEP_UNUSED : KEEP;
+  }
+
+  /** Takes the present absence or lag as normal. Twice that lag alerts again. */
+  void accept(String kind) {
+    if (kind.equals(KindNames.EMPTY_GROUP)) {
+      acceptedAbsence = progress.presence().absentSince();
+    } else if (kind.equals(KindNames.LAGGING_GROUP) && lag != null) {
+      acceptedLag = lag.nanos();
+    }
   }
 
   /** Continues an absence that began before the backend started. */
@@ -107,6 +132,13 @@ final class WatchedGroup {
         .add(change, hasStalled)
         .filter(storm -> storm.reason() != Rebalances.Reason.REJOIN || !mayBeBatchJob(storm))
         .ifPresent(storm -> reportStorm(storm, ref, now));
+    findings.verify(
+        KindNames.REBALANCE_STORM,
+        open ->
+            open.criteria().stream().map(Criterion::name).anyMatch(rebalances::hasRepeated)
+                ? Health.FAULTY
+                : Health.UNKNOWN,
+        now);
   }
 
   void onStatus(GroupLag next, SpanRef ref, Collection<WatchedGroup> others, long now) {
@@ -114,6 +146,7 @@ final class WatchedGroup {
     firstSeenAt = firstSeenAt == NEVER ? next.at() : firstSeenAt;
     lag = next;
     evidence = List.of(ref);
+    lastLimits = limits;
     if (!limits.settings().equals(findings.reporter().settings())) {
       limits = GroupLimits.of(findings);
     }
@@ -132,6 +165,12 @@ final class WatchedGroup {
     checkBacklog(now);
     resets.onStatus(next, ref, now);
     losses.check(evidence, next.at(), now);
+    findings.verify(
+        KindNames.LOST_RECORDS, any -> next.isKnown() ? Health.healthy(now) : Health.UNKNOWN, now);
+    findings.verify(
+        KindNames.REBALANCE_STORM,
+        any -> next.hasMembers() ? Health.healthy(now) : Health.UNKNOWN,
+        now);
   }
 
   /**
@@ -154,15 +193,16 @@ final class WatchedGroup {
             : Optional.empty();
   }
 
-  /** Ends a finding, unless a lag from before the first report is a hint of its kind. */
-  private void endOrHint(String kind, long now) {
+  /** Verifies a finding, unless a lag from before the first report is a hint of its kind. */
+  private void verifyOrHint(String kind, Function<FindingReport, Health> check, long now) {
     if (earlier.isEmpty() || !earlier.get().kind().equals(kind)) {
-      findings.end(kind);
+      findings.verify(kind, check, now);
       return;
     }
     List<PartitionLag> behind =
         earlier.get().partitions().stream().map(PartitionProgress::lag).toList();
-    Detection found = detection(kind, Confidence.POSSIBLE, firstSeenAt, earlier.get().statement());
+    Detection found =
+        detection(kind, Confidence.POSSIBLE, firstSeenAt, earlier.get().statement(), behind);
     transactions.report(found, earlier.get().partitions(), now);
     findings.report(found, GroupReporter.ownersOf(behind, namesOf(behind)), behind, KEEP, now);
   }
@@ -183,7 +223,8 @@ final class WatchedGroup {
             storm.since(),
             storm.until(),
             statement,
-            List.of(ref)),
+            List.of(ref),
+            List.of(Criterion.of("", storm.reason().name()), Criterion.hold(storm.quietTime()))),
         Optional.empty(),
         lag == null ? List.of() : lag.partitions(),
         storm.quietTime(),
@@ -196,10 +237,14 @@ final class WatchedGroup {
   private void checkAbsence(Collection<WatchedGroup> others, long now) {
     GroupPresence presence = progress.presence();
     long minLag = limits.emptyLag();
-    boolean isNowAllowed = minLag > lastMinLag && lag.nanos() < minLag;
-    lastMinLag = minLag;
-    if (!presence.isOverdue(lag.at(), limits.emptyFor()) || isNowAllowed) {
-      endOrHint(KindNames.EMPTY_GROUP, now);
+    boolean isNowAllowed = minLag > lastLimits.emptyLag() && lag.nanos() < minLag;
+    boolean isAbsent =
+        !presence.isActive()
+            && presence.absentSince() != acceptedAbsence
+            && (findings.alerts(KindNames.EMPTY_GROUP)
+                || presence.isOverdue(lag.at(), limits.emptyFor()));
+    if (!isAbsent || isNowAllowed) {
+      verifyOrHint(KindNames.EMPTY_GROUP, any -> Health.recovered(now), now);
       return;
     }
     List<PartitionLag> waiting = lag.partitions().stream().filter(PartitionLag::isBehind).toList();
@@ -219,10 +264,11 @@ final class WatchedGroup {
               KindNames.EMPTY_GROUP,
               isMissed ? Confidence.LIKELY : Confidence.POSSIBLE,
               presence.absentSince(),
-              statement),
+              statement,
+              waiting),
           Optional.empty(),
           waiting,
-          lag.idleNanos() > 55 * MINUTE ? KEEP_UNUSED : KEEP,
+          maxSilence(),
           now);
       findings.dependsOn(KindNames.EMPTY_GROUP, lag, List.of());
     }
@@ -238,16 +284,10 @@ final class WatchedGroup {
 
   private void checkStuck(long now) {
     long at = lag.at();
-    List<PartitionProgress> stuck = new ArrayList<>();
-    boolean mayBeStuck = false;
-    for (PartitionProgress each : progress.partitions()) {
-      mayBeStuck |= !each.lag().isKnown() || each.lag().isBehind();
-      if (isStuck(each, at)) {
-        stuck.add(each);
-      }
-    }
+    List<PartitionProgress> stuck =
+        progress.partitions().stream().filter(each -> isStuck(each, at)).toList();
     if (stuck.isEmpty()) {
-      endOnceKnown(KindNames.STUCK_CONSUMER, mayBeStuck, now);
+      verifyOrHint(KindNames.STUCK_CONSUMER, open -> healthOfCommits(open, now), now);
       return;
     }
     List<PartitionLag> partitions = stuck.stream().map(PartitionProgress::lag).toList();
@@ -284,7 +324,13 @@ final class WatchedGroup {
             KindNames.STUCK_CONSUMER,
             isUnusual ? Confidence.LIKELY : Confidence.POSSIBLE,
             at - waited,
-            statement);
+            statement,
+            isUnusual
+                ? stuck.stream()
+                    .filter(it -> !progress.mayBeDropped(it))
+                    .map(PartitionProgress::lag)
+                    .toList()
+                : partitions);
     boolean isBlocked = transactions.report(found, stuck, now);
     findings.report(
         found,
@@ -321,10 +367,12 @@ final class WatchedGroup {
 
   private void checkBacklog(long now) {
     Optional<Backlogs.Backlog> growing = progress.backlogs().growing();
+    acceptedLag = lag.isKnown() && lag.nanos() < limits.growingLag() ? 0 : acceptedLag;
     if (growing.isEmpty()
+        || lag.nanos() < 2 * acceptedLag
         || progress.surge().isUsual(lag.nanos(), lag.at())
         || findings.isOpen(KindNames.EMPTY_GROUP)) {
-      endOnceKnown(KindNames.LAGGING_GROUP, !lag.isKnown() || lag.nanos() > 0, now);
+      verifyOrHint(KindNames.LAGGING_GROUP, open -> healthOfBacklog(open, now), now);
       return;
     }
     long minLag = limits.growingLag();
@@ -344,7 +392,8 @@ final class WatchedGroup {
             KindNames.LAGGING_GROUP,
             progress.surge().mayExplain(lag.nanos()) ? Confidence.POSSIBLE : Confidence.LIKELY,
             backlog.trend().since(),
-            statement),
+            statement,
+            behind),
         GroupReporter.ownersOf(behind, namesOf(behind)),
         behind,
         KEEP,
@@ -352,23 +401,69 @@ final class WatchedGroup {
     findings.dependsOn(KindNames.LAGGING_GROUP, lag, behind);
   }
 
-  /** After a restart, the backend needs some minutes to confirm a finding that it has restored. */
-  private void endOnceKnown(String kind, boolean mayGoOn, long now) {
-    if (mayGoOn
-        && lag.at() - firstSeenAt < 3 * MINUTE
-        && findings
-            .reporter()
-            .find(findings.keyOf(kind))
-            .filter(each -> each.since() < firstSeenAt)
-            .isPresent()) {
-      findings.reporter().keep(findings.keyOf(kind), now);
-    } else {
-      endOrHint(kind, now);
+  /** Each stuck partition must commit, or have nothing left to read. */
+  private Health healthOfCommits(FindingReport open, long now) {
+    if (limits.stuckLag() > lastLimits.stuckLag() && lag.nanos() < limits.stuckLag()) {
+      return Health.recovered(now);
+    } else if (open.criteria().isEmpty()) {
+      return lag.isKnown() && lag.nanos() < PartitionProgress.BEHIND
+          ? Health.healthy(now)
+          : Health.UNKNOWN;
     }
+    return healthOfPartitions(
+        open,
+        (partition, stuckAt) ->
+            partition.isBehind() && partition.committed() == stuckAt.number()
+                ? Health.FAULTY
+                : Health.recovered(now),
+        now);
   }
 
-  private Detection detection(String kind, Confidence confidence, long since, Statement statement) {
-    return new Detection(findings.keyOf(kind), confidence, since, lag.at(), statement, evidence);
+  /** A lag that has only stopped growing has not recovered. The first reports understate it. */
+  private Health healthOfBacklog(FindingReport open, long now) {
+    Health ifCatchingUp =
+        lag.at() - firstSeenAt < MINUTE && !open.isHint()
+            ? Health.healthy(now)
+            : Health.recovered(now);
+    Health health = progress.backlogs().areCatchingUp() ? ifCatchingUp : Health.FAULTY;
+    return open.criteria().isEmpty() && lag.isKnown()
+        ? health
+        : healthOfPartitions(open, (partition, any) -> health, now);
+  }
+
+  /** A partition that the reports keep lacking is no longer read. */
+  private Health healthOfPartitions(
+      FindingReport open, BiFunction<PartitionLag, Criterion, Health> check, long now) {
+    Map<String, PartitionLag> byName = new HashMap<>();
+    lag.partitions().forEach(each -> byName.put(each.partition(), each));
+    return Health.ofAll(
+        open.criteria().stream()
+            .map(
+                each -> {
+                  PartitionLag partition = byName.get(each.name());
+                  if (partition == null) {
+                    return lag.partitions().isEmpty() ? Health.UNKNOWN : Health.healthy(now);
+                  }
+                  boolean isCurrent =
+                      partition.isKnown() && lag.at() - partition.log().orElseThrow().at() <= KEEP;
+                  return isCurrent ? check.apply(partition, each) : Health.UNKNOWN;
+                }));
+  }
+
+  /** Its criteria are the committed offsets of the partitions that wait. */
+  private Detection detection(
+      String kind,
+      Confidence confidence,
+      long since,
+      Statement statement,
+      List<PartitionLag> waiting) {
+    boolean isAcceptable = !kind.equals(KindNames.STUCK_CONSUMER);
+    List<Criterion> criteria =
+        waiting.stream()
+            .map(it -> new Criterion("", it.partition(), "" + it.committed(), isAcceptable))
+            .toList();
+    return new Detection(
+        findings.keyOf(kind), confidence, since, lag.at(), statement, evidence, criteria);
   }
 
   private static List<String> namesOf(List<PartitionLag> partitions) {

@@ -1,9 +1,12 @@
 package io.meshspan.diagnosis.detect.raft;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
@@ -29,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,9 +61,6 @@ public final class ElectionTracker implements Rule {
   public interface Listener {
     /** Called for each won election, unless the previous leader is unknown. */
     default void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {}
-
-    /** Called when a group with an open finding commits or elects a leader. */
-    default void onRecovered(GroupElections group, Span span) {}
   }
 
   public ElectionTracker(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
@@ -153,17 +154,17 @@ public final class ElectionTracker implements Rule {
   private void onCommit(GroupElections group, Span span, long now) {
     group.hasCommitted = true;
     group.hasHadLeader = true;
-    if (group.failing == null
-        || (now - span.durationNanos() > group.failing.beganAt + OVERLAP
-            && !(Attributes.number(span, AttributeNames.RAFT_ENTRIES_REPLAYED) > 0))) {
+    if ((group.failing == null || now - span.durationNanos() > group.failing.beganAt + OVERLAP)
+        && !(Attributes.number(span, AttributeNames.RAFT_ENTRIES_REPLAYED) > 0)) {
       onProgress(group, span, now);
     }
   }
 
   private void onProgress(GroupElections group, Span span, long now) {
     group.progressAt = now;
-    if (group.isReported) {
-      listeners.forEach(each -> each.onRecovered(group, span));
+    if (group.isReported || group.recoveredEnd == NEVER) {
+      group.isReported = false;
+      group.recoveredEnd = span.endEpochNanos();
     }
     if (group.failing != null) {
       group.failing = null;
@@ -174,7 +175,8 @@ public final class ElectionTracker implements Rule {
   /** Adds followers to the group. They count for the majority even if they send no commit spans. */
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.SERVER) {
-      var unused = groupOf(span, node, now);
+      GroupElections group = groupOf(span, node, now);
+      group.replicatedAt = span.failed() ? group.replicatedAt : now;
     } else if (span.kind() == SpanKind.CLIENT) {
       GroupElections group = groupOf(span, node, now);
       addClaim(group, span, node, "");
@@ -299,6 +301,18 @@ public final class ElectionTracker implements Rule {
         .filter(group -> now - group.failing.lastAt > STALE)
         .forEach(group -> group.failing = null);
     failing.removeIf(group -> group.failing == null);
+  }
+
+  /** Answers for the open findings of a kind by their groups. Elections may lack a group's ID. */
+  void verify(String kind, BiFunction<GroupElections, FindingReport, Health> check, long now) {
+    for (FindingReport open : reporter.open(kind)) {
+      String id = RaftGroups.idOf(open);
+      Stream<GroupElections> own =
+          id.isEmpty()
+              ? all().stream().filter(it -> it.mesh.equals(open.mesh()))
+              : Stream.ofNullable(groups.get(new Key(open.mesh(), id)));
+      own.forEach(group -> reporter.answer(open.findingKey(), check.apply(group, open), now));
+    }
   }
 
   /** The groups whose latest candidacies have failed. */

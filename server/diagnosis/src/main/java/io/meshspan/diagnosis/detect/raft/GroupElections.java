@@ -40,6 +40,12 @@ public final class GroupElections {
   /** When it last committed or elected a leader. */
   long progressAt;
 
+  /** The end of the span that showed its latest recovery, or its first progress. */
+  long recoveredEnd = NEVER;
+
+  /** When a follower last accepted a leader's message. */
+  long replicatedAt = NEVER;
+
   /** The group's name if its servers report their status, else null. */
   Statement ownName;
 

@@ -1,22 +1,26 @@
 package io.meshspan.diagnosis.detect.raft;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.node.ContactFailure;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.raft.RaftGroup.Claim;
-import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +35,7 @@ import java.util.function.Predicate;
  * the candidates and the missing servers together must break the majority, unless a pre-vote has
  * passed.
  */
-public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
+public final class LeaderlessRule implements Rule {
   private static final String SPLIT_VOTE = KindNames.SPLIT_VOTE;
   private static final String NO_LEADER = KindNames.NO_LEADER;
 
@@ -49,14 +53,6 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
     this.nodes = nodes;
     this.groups = groups;
     this.reporter = reporter;
-    groups.addListener(this);
-  }
-
-  @Override
-  public void onRecovered(GroupElections group, Span span) {
-    group.isReported = false;
-    reporter.end(group.findingKey(SPLIT_VOTE), span.endEpochNanos());
-    reporter.end(group.findingKey(NO_LEADER), span.endEpochNanos());
   }
 
   @Override
@@ -74,6 +70,25 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
         }
       }
     }
+    groups.verify(SPLIT_VOTE, this::healthOf, now);
+    groups.verify(NO_LEADER, this::healthOf, now);
+  }
+
+  /** A leader that gets its followers back holds no election, and may have nothing to commit. */
+  private Health healthOf(GroupElections group, FindingReport open) {
+    String id = RaftGroups.idOf(open);
+    if (group.failing != null
+        || open.evidence().stream().anyMatch(it -> it.name().equals(SpanNames.RAFT_STATUS))
+        || (!group.id.equals(id)
+            && reporter.topology().raftGroups().isReportedByElections(group.mesh, id))) {
+      return Health.UNKNOWN;
+    } else if (!group.isReported && group.recoveredEnd != NEVER) {
+      return Health.recovered(
+          group.progressAt, group.recoveredEnd > open.since() ? group.recoveredEnd : NEVER);
+    }
+    return breaksMajority(group, node -> !node.isUp())
+        ? Health.UNKNOWN
+        : Health.healthy(group.replicatedAt);
   }
 
   private void onCandidaciesFail(GroupElections group, long now) {
@@ -133,7 +148,8 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
             failed.since,
             failed.lastEnd,
             statement,
-            failed.evidence),
+            failed.evidence,
+            List.of(RaftGroups.criterionOf(group.id))),
         now);
   }
 
@@ -206,7 +222,8 @@ public final class LeaderlessRule implements Rule, ElectionTracker.Listener {
               down.stream()
                   .flatMap(node -> node.failures().values().stream())
                   .map(ContactFailure::span)
-                  .toList()),
+                  .toList(),
+              List.of(RaftGroups.criterionOf(group.id))),
           now);
     }
   }

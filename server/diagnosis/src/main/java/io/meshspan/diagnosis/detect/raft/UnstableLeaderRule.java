@@ -5,13 +5,16 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodePair;
 import io.meshspan.model.names.KindNames;
@@ -52,6 +55,8 @@ public final class UnstableLeaderRule implements Rule, ElectionTracker.Listener 
 
   @Override
   public void onElected(GroupElections group, Node deposed, Node leader, Span span, long now) {
+    // While a finding is open, no election is excused.
+    groups.verify(KIND, (own, open) -> own.equals(group) ? Health.FAULTY : Health.UNKNOWN, now);
     // An election that ends a leaderless period belongs to that period's finding.
     if (!group.isForming(now)
         && !group.isReported
@@ -84,6 +89,8 @@ public final class UnstableLeaderRule implements Rule, ElectionTracker.Listener 
       }
     }
     unexplained.values().removeIf(recent -> now - recent.peekLast().at() > WINDOW);
+    groups.verify(
+        KIND, (group, open) -> Health.healthy(Math.max(group.progressAt, group.replicatedAt)), now);
   }
 
   private void add(Election election, long now) {
@@ -105,6 +112,10 @@ public final class UnstableLeaderRule implements Rule, ElectionTracker.Listener 
 
     long since = recent.peekFirst().end();
     Set<Node> winners = recent.stream().map(Election::winner).collect(Collectors.toSet());
+    long hold =
+        Math.max(
+            FindingLog.HOLD,
+            3 * (election.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1));
     reporter.report(
         new Detection(
             group.findingKey(KIND),
@@ -113,10 +124,9 @@ public final class UnstableLeaderRule implements Rule, ElectionTracker.Listener 
             election.end(),
             Sentence.UNSTABLE_LEADER.with(
                 group.name(), recent.size(), Duration.ofNanos(election.end() - since), winners),
-            recent.stream().map(Election::span).toList()),
-        Math.max(
-            FindingLog.HOLD,
-            3 * (election.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1)),
+            recent.stream().map(Election::span).toList(),
+            List.of(RaftGroups.criterionOf(group.id), Criterion.hold(hold))),
+        hold,
         now);
   }
 }

@@ -9,6 +9,7 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_MISSIN
 import static io.meshspan.model.names.EnumValues.REPLICATION_BROKER_STATE_STARTING;
 
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
@@ -17,6 +18,7 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;
@@ -92,13 +94,23 @@ final class Brokers {
       Fencing ended = fenced.get(name);
       if (ended != null && !ended.first().isNewerThan(span, now)) {
         fenced.remove(name);
-        reporter.end(findingKey(KindNames.FENCED_BROKER, name), span.endEpochNanos());
+      }
+      if (!fenced.containsKey(name)) {
+        reporter.answer(findingKey(KindNames.FENCED_BROKER, name), healthAfter(report), now);
       }
     } else if (!name.isEmpty()
         && (fenced.containsKey(name) || reporter.admits(fenced.size(), MAX_BROKERS))) {
       fenced.merge(
           name, new Fencing(report, report), (old, one) -> new Fencing(old.first(), report));
     }
+  }
+
+  /** A broker that starts or stops is still out of service. */
+  private static Health healthAfter(ReceivedSpan change) {
+    if (isIn(EnumValues.REPLICATION_BROKER_STATE_UNREGISTERED, change)) {
+      return Health.GONE;
+    }
+    return isActive(change) ? Health.recovered(change.at(), change.end()) : Health.UNKNOWN;
   }
 
   static String nameIn(Span span, String key) {
@@ -117,6 +129,10 @@ final class Brokers {
     if (fenced.isEmpty() && statuses.values().stream().allMatch(ReceivedStatus::isHealthy)) {
       return new ClusterSnapshot<>(List.of(), name -> true);
     }
+    return current(now);
+  }
+
+  ClusterSnapshot<ReceivedStatus> current(long now) {
     return new ClusterSnapshot<>(
         statuses.values().stream().filter(each -> each.source().isCurrent(now)).toList(),
         name -> !fenced.containsKey(name));
@@ -146,6 +162,19 @@ final class Brokers {
 
   boolean hasLeft(String name) {
     return node(name).filter(node -> node.state() == NodeState.LEFT).isPresent();
+  }
+
+  /** Whether the cluster has taken a broker's partitions from it. */
+  boolean isOutOfService(String name) {
+    return fenced.containsKey(name)
+        || hasLeft(name)
+        || statuses.keySet().stream()
+            .anyMatch(it -> it.isWatched() && it.name().equals(name) && !it.isUp());
+  }
+
+  /** The health of a broker that sends no status. */
+  Health unseen(String name) {
+    return nodes.healthOf(mesh, name, any -> Health.UNKNOWN);
   }
 
   /** Whether a broker has announced its stop, or has just started. */

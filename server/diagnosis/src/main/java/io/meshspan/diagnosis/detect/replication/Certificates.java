@@ -9,6 +9,7 @@ import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_REMAINING;
 import static io.meshspan.model.names.AttributeNames.MESH_CERTIFICATE_SUBJECT;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -17,6 +18,7 @@ import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
@@ -52,6 +54,7 @@ public final class Certificates {
           .withZone(ZoneOffset.UTC);
 
   private final Reporter reporter;
+  private final NodeChecks checks;
   private final SustainedFindings expiring;
 
   /** The latest status of each node whose certificate expires soon. */
@@ -59,7 +62,8 @@ public final class Certificates {
 
   private long reportedAt = NEVER;
 
-  public Certificates(Reporter reporter) {
+  public Certificates(Nodes nodes, Reporter reporter) {
+    this.checks = new NodeChecks(nodes, reporter);
     this.reporter = reporter;
     this.expiring = new SustainedFindings(reporter);
   }
@@ -74,8 +78,9 @@ public final class Certificates {
         && remaining < Math.min(warning, (double) lifetime / WARNING_PART)) {
       statuses.put(node, status);
       reportedAt = NEVER;
-    } else if (statuses.remove(node) != null) {
-      reportedAt = NEVER;
+    } else if (remaining > 0) {
+      reportedAt = statuses.remove(node) == null ? reportedAt : NEVER;
+      reporter.answer(node.findingKey(KindNames.EXPIRING_CERTIFICATE), Health.recovered(now), now);
     }
   }
 
@@ -88,6 +93,7 @@ public final class Certificates {
     statuses.values().removeIf(each -> each.node().isRetired() || now - each.at() > 5 * MINUTE);
     statuses.values().forEach(status -> report(status, now));
     expiring.endUnseen();
+    checks.verify(KindNames.EXPIRING_CERTIFICATE, statuses, (open, any) -> Health.UNKNOWN, now);
   }
 
   private void report(ReceivedSpan status, long now) {

@@ -155,7 +155,8 @@ final class ClusterEvaluator {
             end - waited,
             end,
             statement,
-            ReceivedStatus.evidence(blame.leaders())),
+            ReceivedStatus.evidence(blame.leaders()),
+            ReceivedStatus.criteria(blame)),
         ReceivedStatus.sum(blame.leaders(), fault),
         now);
   }

@@ -1,16 +1,21 @@
 package io.meshspan.diagnosis.detect.replication;
 
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.MESH_DISK_DIRECTORY;
 import static io.meshspan.model.names.AttributeNames.MESH_DISK_ERROR;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
@@ -23,7 +28,7 @@ import java.util.TreeMap;
 public final class Directories {
   static final int MAX_PER_NODE = 64;
 
-  /** A running node that has not reported a directory for this long no longer has it. */
+  /** A node that reports only other directories for this long no longer has one. */
   private static final long REMOVED_AFTER = 30 * SECOND;
 
   private static final class Directory {
@@ -32,10 +37,12 @@ public final class Directories {
   }
 
   private final Reporter reporter;
+  private final NodeChecks checks;
   private final SustainedFindings failed;
   private final Map<Node, Map<String, Directory>> byNode = new LinkedHashMap<>();
 
-  public Directories(Reporter reporter) {
+  public Directories(Nodes nodes, Reporter reporter) {
+    this.checks = new NodeChecks(nodes, reporter);
     this.reporter = reporter;
     this.failed = new SustainedFindings(reporter);
   }
@@ -58,7 +65,6 @@ public final class Directories {
       directory.failure = null;
     } else if (directory.failure == null) {
       directory.failure = status;
-      reporter.expire(node.findingKey(KindNames.FILLING_DISK));
     }
   }
 
@@ -68,7 +74,7 @@ public final class Directories {
     byNode.forEach(
         (node, own) -> {
           // A watcher's readings may be slow, lack the disks, or pause.
-          long time = node.isWatched() ? node.activity().lastSeenAt() - 270 * SECOND : now;
+          long time = reportedAt(own) - (node.isWatched() ? 270 * SECOND : 0);
           if (node.isSending(now)) {
             own.values()
                 .removeIf(it -> time - Math.max(it.latest.at(), node.steadyAt()) > REMOVED_AFTER);
@@ -81,10 +87,27 @@ public final class Directories {
           }
         });
     failed.endUnseen();
+    checks.verify(KindNames.FAILED_DISK, byNode, Directories::healthOf, now);
+  }
+
+  private static long reportedAt(Map<String, Directory> own) {
+    return own.values().stream().mapToLong(each -> each.latest.at()).max().orElse(NEVER);
+  }
+
+  /** A directory that is not reported may have been removed, or its status may be yet to come. */
+  private static Health healthOf(FindingReport open, Map<String, Directory> own) {
+    if (own.values().stream().anyMatch(each -> each.failure != null)) {
+      return Health.UNKNOWN;
+    }
+    boolean areReported =
+        !open.criteria().isEmpty()
+            && open.criteria().stream().allMatch(each -> own.containsKey(each.name()));
+    return areReported ? Health.recovered(reportedAt(own)) : Health.healthy(reportedAt(own));
   }
 
   private void reportFailure(ReceivedSpan failure, long now) {
     long since = failure.span().endEpochNanos();
+    String path = Brokers.nameIn(failure.span(), MESH_DISK_DIRECTORY);
     failed.accept(
         new Detection(
             failure.node().findingKey(KindNames.FAILED_DISK),
@@ -92,10 +115,9 @@ public final class Directories {
             since,
             since + now - failure.at(),
             Sentence.DIRECTORY_FAILED.with(
-                failure.node(),
-                Brokers.nameIn(failure.span(), MESH_DISK_DIRECTORY),
-                Brokers.nameIn(failure.span(), MESH_DISK_ERROR)),
-            List.of(failure.ref())),
+                failure.node(), path, Brokers.nameIn(failure.span(), MESH_DISK_ERROR)),
+            List.of(failure.ref()),
+            List.of(Criterion.of(failure.node().name(), path))),
         0,
         now);
   }

@@ -2,14 +2,15 @@ package io.meshspan.diagnosis.detect.replication;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.SpanNames;
 
 /** Follows the free space of the servers' directories, and what their compactions will free. */
 public final class DiskSpaceRule implements Rule {
   private final FillingDisks disks;
 
-  public DiskSpaceRule(Reporter reporter) {
-    disks = new FillingDisks(reporter);
+  public DiskSpaceRule(Nodes nodes, Reporter reporter) {
+    disks = new FillingDisks(nodes, reporter);
   }
 
   @Override
@@ -20,6 +21,6 @@ public final class DiskSpaceRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    disks.removeRetired();
+    disks.evaluate(now);
   }
 }

@@ -10,7 +10,10 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_COMPACTIONS_DIR
 import static io.meshspan.model.names.AttributeNames.REPLICATION_COMPACTIONS_RECLAIMABLE;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -19,6 +22,7 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.KindNames;
@@ -32,7 +36,7 @@ import java.util.OptionalLong;
 /** Finds {@code filling-disk}. It is only a hint while the fall is likely to end in time. */
 public final class FillingDisks {
   /** A prediction comes and goes with the writes, so its finding stays open in between. */
-  private static final long KEEP_OPEN = 2 * MINUTE;
+  private static final long KEEP_OPEN = 100 * SECOND;
 
   /** With less time left, an operator must know, whatever the cause. */
   private static final long URGENT = 10 * MINUTE;
@@ -59,9 +63,11 @@ public final class FillingDisks {
   }
 
   private final Reporter reporter;
+  private final NodeChecks checks;
   private final Map<Node, Disks> byNode = new HashMap<>();
 
-  public FillingDisks(Reporter reporter) {
+  public FillingDisks(Nodes nodes, Reporter reporter) {
+    this.checks = new NodeChecks(nodes, reporter);
     this.reporter = reporter;
   }
 
@@ -92,8 +98,9 @@ public final class FillingDisks {
         disks.byPath.computeIfAbsent(path, any -> new FreeSpace(reporter.rhythms().of(key, path)));
     long reclaimable = disks.reclaimable(path, now);
     space.add(status.end(), size, free, Math.max(0, reclaimable));
+    space.reportedAt = now;
 
-    OptionalLong left = space.timeUntilFull(size, reporter.limits(key).nanos(Limit.THRESHOLD));
+    OptionalLong left = space.timeUntilFull(reporter.limits(key).nanos(Limit.THRESHOLD));
     if (left.isPresent() && !reporter.isOpen(node.findingKey(KindNames.FAILED_DISK))) {
       boolean mayBeCompacting = disks.isInRing && reclaimable < 0 && free >= RESERVE * size;
       boolean isHint =
@@ -112,7 +119,8 @@ public final class FillingDisks {
               status.end(),
               status.end(),
               statement,
-              List.of(status.ref())),
+              List.of(status.ref()),
+              List.of(new Criterion(node.name(), path, "" + left.getAsLong(), false))),
           KEEP_OPEN,
           now);
       // Replicated data fills the disks of several nodes at once.
@@ -123,7 +131,27 @@ public final class FillingDisks {
     }
   }
 
-  public void removeRetired() {
+  public void evaluate(long now) {
     byNode.keySet().removeIf(Node::isRetired);
+    checks.verify(KindNames.FILLING_DISK, byNode, this::healthOf, now);
+  }
+
+  /** Each criterion has a directory, and the time that it had left. */
+  private Health healthOf(FindingReport open, Disks disks) {
+    if (open.isHint() || disks.byPath.isEmpty()) {
+      return Health.UNKNOWN;
+    } else if (reporter.isOpen(
+        new FindingKey(open.mesh(), KindNames.FAILED_DISK, open.subjects()))) {
+      return Health.FAULTY;
+    } else if (open.criteria().isEmpty()) {
+      return Health.ofAll(disks.byPath.values().stream().map(it -> it.health(Long.MAX_VALUE)));
+    }
+    return Health.ofAll(
+        open.criteria().stream()
+            .map(
+                it ->
+                    disks.byPath.containsKey(it.name())
+                        ? disks.byPath.get(it.name()).health(it.number())
+                        : Health.GONE));
   }
 }

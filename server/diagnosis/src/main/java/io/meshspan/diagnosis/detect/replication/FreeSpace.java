@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.baseline.rhythm.Rhythm;
+import io.meshspan.diagnosis.finding.Health;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,6 +31,9 @@ final class FreeSpace {
   /** A smaller loss within a period is ordinary growth. */
   private static final double FALL_SHARE = 0.002;
 
+  /** The space of a file system that is this full has stopped falling, but has not recovered. */
+  private static final double FULL_SHARE = 0.01;
+
   /** {@code lasting} also counts the bytes that running compactions will free. */
   private record Sample(long time, long free, long lasting) {}
 
@@ -40,6 +44,10 @@ final class FreeSpace {
   private long fellAt;
   private long followedAt;
   private long lastLow;
+  private long size;
+
+  /** When its latest status arrived. */
+  long reportedAt;
 
   /** {@code falls} learns for how long the space falls, as during a nightly snapshot. */
   FreeSpace(Rhythm falls) {
@@ -51,17 +59,18 @@ final class FreeSpace {
     if (!samples.isEmpty() && time - last().time() < MIN_INTERVAL) {
       return;
     }
+    this.size = size;
     samples.add(new Sample(time, free, free + reclaimable));
     while (time - samples.get(0).time() >= 3 * PERIOD) {
       samples.remove(0);
     }
     if (time - followedAt >= MINUTE) {
       followedAt = time;
-      followFall(time, size);
+      followFall(time);
     }
   }
 
-  private void followFall(long time, long size) {
+  private void followFall(long time) {
     if (fallingSince != NEVER && time - fellAt > PERIOD) {
       falls.add(fallingSince, fellAt, Rhythm.MAX_MEMORY);
       fallingSince = NEVER;
@@ -103,7 +112,7 @@ final class FreeSpace {
   }
 
   /** The nanoseconds that are left, if they are few enough for a warning. */
-  OptionalLong timeUntilFull(long size, long horizon) {
+  OptionalLong timeUntilFull(long horizon) {
     long free = last().free();
     double fast = fastRate();
     if (fast > 0
@@ -115,6 +124,21 @@ final class FreeSpace {
     return slow > 0 && free / slow <= horizon && !hasRecovered()
         ? OptionalLong.of((long) (free / slow))
         : OptionalLong.empty();
+  }
+
+  /** Whether it would still show the fall that once left it so many nanoseconds. */
+  Health health(long left) {
+    if (last().free() < FULL_SHARE * size) {
+      return Health.FAULTY;
+    }
+    boolean couldShow =
+        left <= FAST_HORIZON || last().free() >= LOW_SHARE * size || hasAllPeriods();
+    return couldShow ? Health.healthy(reportedAt) : Health.UNKNOWN;
+  }
+
+  private boolean hasAllPeriods() {
+    long end = last().time();
+    return end - samples.get(0).time() > 3 * PERIOD - MINUTE && lows(end)[1] < Long.MAX_VALUE;
   }
 
   /** Whether a deletion in the last period has freed as much as the earlier two had at best. */
@@ -142,10 +166,7 @@ final class FreeSpace {
 
   /** The smaller drop between the lows of three periods, so that one large file is no trend. */
   private double slowRate() {
-    long end = last().time();
-    long[] lows = lows(end);
-    boolean isComplete =
-        end - samples.get(0).time() > 3 * PERIOD - MINUTE && lows[1] < Long.MAX_VALUE;
-    return isComplete ? (double) Math.min(lows[2] - lows[1], lows[1] - lows[0]) / PERIOD : 0;
+    long[] lows = lows(last().time());
+    return hasAllPeriods() ? (double) Math.min(lows[2] - lows[1], lows[1] - lows[0]) / PERIOD : 0;
   }
 }

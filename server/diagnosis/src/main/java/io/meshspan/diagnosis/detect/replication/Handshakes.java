@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.detect.replication;
 
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.MESH_HANDSHAKE_PROBLEM;
 import static io.meshspan.model.names.AttributeNames.MESH_HANDSHAKE_REJECTED_ID;
@@ -13,8 +14,12 @@ import static io.meshspan.model.names.EnumValues.MESH_HANDSHAKE_PROBLEM_TLS;
 import static io.meshspan.model.names.EnumValues.MESH_HANDSHAKE_PROBLEM_UNTRUSTED;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limits;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Episode;
@@ -24,15 +29,22 @@ import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.replication.FaultyPairs;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds {@code failed-handshake}: a node whose login or certificate its peers reject, or that
@@ -59,12 +71,17 @@ public final class Handshakes {
   /** {@code problem} is an index of {@link #PROBLEMS}. */
   private record Rejection(MeshId mesh, String rejected, String by, int problem) {}
 
+  private final Nodes nodes;
   private final Certificates certificates;
   private final Reporter reporter;
   private final SustainedFindings findings;
   private final Map<Rejection, Episode<ReceivedSpan>> rejections = new LinkedHashMap<>();
 
-  public Handshakes(Certificates certificates, Reporter reporter) {
+  /** When the nodes of open findings last showed that they work with their peers. */
+  private final Map<Node, Long> workedAt = new HashMap<>();
+
+  public Handshakes(Nodes nodes, Certificates certificates, Reporter reporter) {
+    this.nodes = nodes;
     this.certificates = certificates;
     this.reporter = reporter;
     this.findings = new SustainedFindings(reporter);
@@ -93,6 +110,12 @@ public final class Handshakes {
     }
   }
 
+  public void onSpan(Span span, Node node, long now) {
+    if (!workedAt.isEmpty() && !node.isWatched() && !Nodes.RUNTIME_SPANS.contains(span.name())) {
+      workedAt.replace(node, now);
+    }
+  }
+
   public void evaluate(long now) {
     rejections.values().removeIf(each -> now - each.latest().at() > MAX_GAP);
     rejections.keySet().stream()
@@ -106,6 +129,44 @@ public final class Handshakes {
                         name -> certificates.expiryOf(mesh, name, now).isPresent())
                     .forEach((cause, own) -> report(mesh, cause, own, now)));
     findings.endUnseen();
+    if (reporter.open(KindNames.FAILED_HANDSHAKE).isEmpty()) {
+      workedAt.clear();
+    }
+    reporter.verify(KindNames.FAILED_HANDSHAKE, this::healthOf, now);
+  }
+
+  /** Failures also end when a node stops, so both ends must work, as far as they send spans. */
+  private Health healthOf(FindingReport open) {
+    String cause = open.subjects().get(0).text();
+    Set<String> ends =
+        Stream.concat(
+                open.criteria().stream().map(Criterion::node),
+                open.evidence().stream().map(SpanRef::node))
+            .collect(Collectors.toSet());
+    if (rejections.keySet().stream()
+        .anyMatch(
+            it ->
+                it.mesh().equals(open.mesh())
+                    && (it.rejected().equals(cause)
+                        || (it.by().equals(cause) && ends.contains(it.rejected()))))) {
+      return Health.FAULTY;
+    }
+    Function<String, Health> ofNode =
+        name ->
+            nodes.healthOf(
+                open.mesh(),
+                name,
+                node -> Health.healthy(workedAt.computeIfAbsent(node, any -> NEVER)));
+    Optional<Health> ofPeers =
+        ends.stream()
+            .filter(it -> !it.equals(cause))
+            .map(ofNode)
+            .filter(it -> !it.equals(Health.GONE))
+            .max(Comparator.comparingLong(Health::observedAt));
+    Health own = ofNode.apply(cause);
+    return own.equals(Health.GONE)
+        ? ofPeers.orElse(own)
+        : Health.ofAll(Stream.of(own, ofPeers.orElse(own)));
   }
 
   private void report(MeshId mesh, String cause, List<Rejection> own, long now) {
@@ -122,7 +183,11 @@ public final class Handshakes {
             series.stream().mapToLong(Episode::since).min().orElseThrow(),
             series.stream().mapToLong(Episode::until).max().orElseThrow(),
             statement(mesh, cause, own, now),
-            series.stream().limit(3).map(each -> each.first().ref()).toList()),
+            series.stream().limit(3).map(each -> each.first().ref()).toList(),
+            own.stream()
+                .flatMap(it -> Stream.of(it.rejected(), it.by()))
+                .map(it -> Criterion.of(it, ""))
+                .toList()),
         own.size(),
         Limits.DEFAULTS,
         now);

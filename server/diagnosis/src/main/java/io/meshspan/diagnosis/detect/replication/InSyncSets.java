@@ -14,8 +14,10 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_IN_SYNC_CHANGE_REMO
 import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -176,7 +178,13 @@ final class InSyncSets {
             .toList();
     outOfSync.accept(
         new Detection(
-            findingKey(blame.broker()), Confidence.CERTAIN, since, end, statement, evidence),
+            findingKey(blame.broker()),
+            Confidence.CERTAIN,
+            since,
+            end,
+            statement,
+            evidence,
+            ReceivedStatus.criteria(blame)),
         ReceivedStatus.sum(blame.leaders(), UNDER_REPLICATED),
         now);
   }
@@ -213,6 +221,8 @@ final class InSyncSets {
       return;
     }
     recent.addLast(removal);
+    // Fewer flaps continue a finding than begin one.
+    reporter.answer(brokers.findingKey(KindNames.FLAPPING_IN_SYNC, cause), Health.FAULTY, now);
     if (reporter
         .limits(brokers.findingKey(KindNames.FLAPPING_IN_SYNC, cause))
         .isReachedBy(recent.size())) {
@@ -225,6 +235,10 @@ final class InSyncSets {
                   recent.size(),
                   Duration.ofNanos(until - since),
                   brokers.words().inSyncSets());
+      long hold =
+          Math.max(
+              MINUTE,
+              2 * (removal.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1));
       // The finding starts at this flap, so that it joins the incident that caused the flap.
       Detection detection =
           new Detection(
@@ -233,13 +247,9 @@ final class InSyncSets {
               until,
               until,
               statement,
-              recent.stream().map(ReceivedSpan::ref).toList());
-      reporter.report(
-          detection,
-          Math.max(
-              MINUTE,
-              2 * (removal.at() - recent.peekFirst().at()) / Math.max(1, recent.size() - 1)),
-          now);
+              recent.stream().map(ReceivedSpan::ref).toList(),
+              List.of(Criterion.hold(hold)));
+      reporter.report(detection, hold, now);
     }
   }
 }

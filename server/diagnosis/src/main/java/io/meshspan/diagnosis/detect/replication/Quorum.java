@@ -10,7 +10,9 @@ import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
 import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -18,6 +20,7 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
@@ -88,6 +91,12 @@ final class Quorum {
       Node node = status.node();
       long due = Math.max(status.at() + 2 * interval, node.steadyAt() + STARTING);
       return node.isSending(now) && !node.isWatched() && now - due > MAX_STATUS_DELAY;
+    }
+
+    Health health() {
+      return firstWithoutLeader == null
+          ? Health.recovered(status.at(), status.end())
+          : Health.FAULTY;
     }
 
     /** Its ID in the lists of voters; "" if they have its node's name. */
@@ -218,16 +227,14 @@ final class Quorum {
   /**
    * Reports the group's faults.
    *
-   * @param withoutLeader the nodes that lack a leader in any group
    * @param reported the nodes whose lost leader another group has reported in this round
    */
-  void evaluate(Set<Node> withoutLeader, Set<Node> reported, long now) {
+  void evaluate(Set<Node> reported, long now) {
     hasFinding = hasFinding && isOpen(KindNames.NO_LEADER, KindNames.STALLED_LOG);
     if (!hasFinding) {
       subjects = reporter.topology().raftGroups().subjectsOf(mesh, id);
     }
-    List<Member> current =
-        members.values().stream().filter(each -> each.status.isCurrent(now)).toList();
+    List<Member> current = current(now);
     releaseReplaced(current, now);
     boolean isForming =
         now - firstSeenAt < FORMING
@@ -237,11 +244,7 @@ final class Quorum {
     boolean isLeaderless = isReported || (!isForming && findNoLeader(current, now));
     for (Member member : members.values()) {
       Node node = member.status.node();
-      if (!withoutLeader.contains(node)) {
-        reporter.end(node.findingKey(KindNames.LOST_LEADER), member.status.span().endEpochNanos());
-      } else if (!node.isUp()) {
-        reporter.expire(node.findingKey(KindNames.LOST_LEADER));
-      } else if (member.firstWithoutLeader != null
+      if (member.firstWithoutLeader != null
           && !isLeaderless
           && !isForming
           && current.contains(member)
@@ -253,6 +256,71 @@ final class Quorum {
     }
     findStall(current, now);
     hasFinding = isOpen(KindNames.NO_LEADER, KindNames.STALLED_LOG);
+  }
+
+  private List<Member> current(long now) {
+    return members.values().stream().filter(each -> each.status.isCurrent(now)).toList();
+  }
+
+  boolean isIn(MeshId other, String otherId) {
+    return (otherId.isEmpty() || id.equals(otherId)) && mesh.equals(other);
+  }
+
+  /** Whether the group has a leader. */
+  Health healthOfLeader(long now) {
+    return isReportedByElections()
+        ? Health.UNKNOWN
+        : current(now).stream()
+            .map(Member::health)
+            .max(Comparator.comparing(Health::answer))
+            .orElse(Health.UNKNOWN);
+  }
+
+  /** Whether one server knows its leader. Empty unless it is a member. */
+  Stream<Health> healthOfServer(String name, long now) {
+    List<Member> current = current(now);
+    return members.values().stream()
+        .filter(it -> it.status.node().name().equals(name))
+        .map(
+            it ->
+                isRemoved(it, current)
+                    ? Health.GONE
+                    : current.contains(it) ? it.health() : Health.UNKNOWN);
+  }
+
+  /** Whether the log advances. Only the leader knows, unless it is a server without the agent. */
+  Health healthOfLog(long now) {
+    return Health.ofAll(
+        current(now).stream()
+            .filter(this::speaksForLeader)
+            .map(it -> it.status)
+            .map(
+                it ->
+                    it.nanos(RAFT_COMMIT_WAIT_TIME) >= noLeaderFor()
+                        ? Health.FAULTY
+                        : Health.healthy(it.at())));
+  }
+
+  private boolean speaksForLeader(Member member) {
+    String leader = member.status.fields().text(RAFT_LEADER_ID);
+    return member.hasRole(EnumValues.RAFT_ROLE_LEADER)
+        || (!leader.isEmpty()
+            && (member.isIn(List.of(leader))
+                || (members.values().stream().noneMatch(it -> it.isIn(List.of(leader)))
+                    && nodes.healthOf(mesh, leader, any -> Health.UNKNOWN).equals(Health.GONE))));
+  }
+
+  private void report(
+      FindingKey key,
+      Confidence confidence,
+      long since,
+      long until,
+      Statement statement,
+      List<SpanRef> evidence,
+      long now) {
+    List<Criterion> criteria = List.of(RaftGroups.criterionOf(id));
+    reporter.report(
+        new Detection(key, confidence, since, until, statement, evidence, criteria), now);
   }
 
   /**
@@ -291,10 +359,7 @@ final class Quorum {
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
   private boolean findNoLeader(List<Member> current, long now) {
     FindingKey findingKey = findingKey(KindNames.NO_LEADER);
-    Optional<Member> led =
-        current.stream().filter(each -> each.firstWithoutLeader == null).findFirst();
-    if (led.isPresent() || current.isEmpty()) {
-      led.ifPresent(each -> reporter.end(findingKey, each.status.span().endEpochNanos()));
+    if (current.isEmpty() || current.stream().anyMatch(each -> each.firstWithoutLeader == null)) {
       return false;
     }
     Member last =
@@ -323,18 +388,16 @@ final class Quorum {
     List<SpanRef> evidence = current.stream().map(each -> each.firstWithoutLeader.ref()).toList();
     if (2 * (voters.size() - gone.size() - searching.size()) > voters.size()) {
       // Most voters send no spans. Only a leader ends the finding, and only observers can open it.
-      if (reporter.isOpen(findingKey)) {
-        reporter.keep(findingKey, now);
-      } else if (nanos >= MIN_TIME_WITHOUT_LEADER
+      if (!reporter.isOpen(findingKey)
+          && nanos >= MIN_TIME_WITHOUT_LEADER
           && current.stream().filter(each -> !each.isVoter() && hasLostLeader(each)).count() >= 2) {
-        reporter.report(
-            new Detection(
-                findingKey,
-                Confidence.VERY_LIKELY,
-                since,
-                since + nanos,
-                Sentence.NO_LEADER_FOUND.with(name(), current.size()),
-                evidence),
+        report(
+            findingKey,
+            Confidence.VERY_LIKELY,
+            since,
+            since + nanos,
+            Sentence.NO_LEADER_FOUND.with(name(), current.size()),
+            evidence,
             now);
       }
       return false;
@@ -343,21 +406,19 @@ final class Quorum {
       leaderlessAt = now;
       Duration length = Duration.ofNanos(nanos);
       boolean lacksMajority = 2 * (voters.size() - gone.size()) <= voters.size();
+      // While servers that are back elect a leader, the sentence stays.
       if (lacksMajority || !wasMajorityLost || !reporter.isOpen(findingKey)) {
-        reporter.report(
-            new Detection(
-                findingKey,
-                Confidence.CERTAIN,
-                since,
-                since + nanos,
-                lacksMajority
-                    ? Sentence.NO_MAJORITY.with(name(), gone.size(), voters.size(), gone)
-                    : Sentence.NO_LEADER_AMONG.with(name(), length, searching),
-                evidence),
+        report(
+            findingKey,
+            Confidence.CERTAIN,
+            since,
+            since + nanos,
+            lacksMajority
+                ? Sentence.NO_MAJORITY.with(name(), gone.size(), voters.size(), gone)
+                : Sentence.NO_LEADER_AMONG.with(name(), length, searching),
+            evidence,
             now);
         wasMajorityLost = lacksMajority;
-      } else {
-        reporter.keep(findingKey, now); // the servers are back, and elect a leader
       }
     }
     return true;
@@ -386,17 +447,16 @@ final class Quorum {
         current.stream().filter(it -> it.firstWithoutLeader == null).map(it -> it.status).toList();
     Statement lost = Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since));
     List<Node> others = led.stream().map(ReceivedSpan::node).toList();
-    reporter.report(
-        new Detection(
-            node.findingKey(KindNames.LOST_LEADER),
-            Confidence.CERTAIN,
-            since,
-            until,
-            new QuorumFigures(nodes, led, this::votersIn)
-                .leader()
-                .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
-                .orElse(lost),
-            List.of(member.firstWithoutLeader.ref())),
+    report(
+        node.findingKey(KindNames.LOST_LEADER),
+        Confidence.CERTAIN,
+        since,
+        until,
+        new QuorumFigures(nodes, led, this::votersIn)
+            .leader()
+            .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
+            .orElse(lost),
+        List.of(member.firstWithoutLeader.ref()),
         now);
   }
 
@@ -410,17 +470,15 @@ final class Quorum {
             .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor())
             .findFirst();
     if (stalled.isEmpty()) {
-      reporter.expire(findingKey);
+
       return;
     }
     ReceivedSpan leader = stalled.get();
     long waited = leader.nanos(RAFT_COMMIT_WAIT_TIME);
     long end = leader.span().endEpochNanos();
     Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
-    reporter.report(
-        new Detection(
-            findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
-        now);
+    report(
+        findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref()), now);
   }
 
   private long noLeaderFor() {

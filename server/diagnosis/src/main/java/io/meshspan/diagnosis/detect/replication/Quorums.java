@@ -1,11 +1,14 @@
 package io.meshspan.diagnosis.detect.replication;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.RAFT_SESSIONS_COUNT;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -19,6 +22,7 @@ import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -27,6 +31,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -124,10 +130,62 @@ public final class Quorums {
         .removeIf(
             group ->
                 !group.retainMembers(it -> lastStatusAt.get(it.node()) - it.at() > LEFT_AFTER));
-    Set<Node> withoutLeader = nodesWithoutLeader();
+
     Set<Node> reported = new HashSet<>();
-    groups.values().forEach(group -> group.evaluate(withoutLeader, reported, now));
+    groups.values().forEach(group -> group.evaluate(reported, now));
     bursts.values().removeIf(burst -> now - burst.first().at() > BURST_WINDOW);
+    verify(KindNames.NO_LEADER, (group, open) -> Stream.of(group.healthOfLeader(now)), now);
+    verify(KindNames.SPLIT_VOTE, (group, open) -> Stream.of(group.healthOfLeader(now)), now);
+    verify(KindNames.UNSTABLE_LEADER, (group, open) -> whileLed(group, now), now);
+    verify(KindNames.STALLED_LOG, (group, open) -> Stream.of(group.healthOfLog(now)), now);
+    verify(
+        KindNames.LOST_LEADER,
+        (group, open) -> group.healthOfServer(open.subjects().get(0).text(), now),
+        now);
+    reporter.verify(
+        KindNames.EXPIRED_SESSIONS, open -> Health.healthy(lastStatusIn(open.mesh(), now)), now);
+    reporter.verify(KindNames.LOST_WRITES, open -> Health.healthy(now), now); // it is one event
+  }
+
+  private static Stream<Health> whileLed(Quorum group, long now) {
+    return Stream.of(Health.healthy(group.healthOfLeader(now).observedAt()));
+  }
+
+  private long lastStatusIn(MeshId mesh, long otherwise) {
+    return lastStatusAt.entrySet().stream()
+        .filter(it -> it.getKey().mesh().equals(mesh))
+        .mapToLong(Map.Entry::getValue)
+        .max()
+        .orElse(otherwise);
+  }
+
+  private void verify(
+      String kind, BiFunction<Quorum, FindingReport, Stream<Health>> check, long now) {
+    reporter.verify(
+        kind,
+        open -> {
+          String id = RaftGroups.idOf(open);
+          List<Health> parts =
+              groups.values().stream()
+                  .filter(it -> it.isIn(open.mesh(), id))
+                  .flatMap(it -> check.apply(it, open))
+                  .toList();
+          return parts.isEmpty() ? withoutGroup(open, now) : Health.ofAll(parts.stream());
+        },
+        now);
+  }
+
+  /** A group is gone once its servers are, or report only other groups. */
+  private Health withoutGroup(FindingReport open, long now) {
+    Function<Node, Health> ofServer =
+        node ->
+            now - lastStatusAt.getOrDefault(node, NEVER) < LEFT_AFTER
+                ? Health.GONE
+                : Health.UNKNOWN;
+    return Health.ofAll(
+        open.evidence().stream()
+            .filter(it -> it.name().equals(SpanNames.RAFT_STATUS))
+            .map(it -> nodes.healthOf(open.mesh(), it.node(), ofServer)));
   }
 
   /** One reading for the groups of each cluster. */

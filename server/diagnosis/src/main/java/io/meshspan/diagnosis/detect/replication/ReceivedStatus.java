@@ -11,6 +11,7 @@ import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_NAMES;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_STALLED_TIME;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_UNDER_REPLICATED_NAMES;
 
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
@@ -18,6 +19,7 @@ import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.replication.BrokerStatus;
+import io.meshspan.model.replication.ClusterSnapshot;
 import io.meshspan.model.replication.PartitionFault;
 import java.util.List;
 
@@ -111,5 +113,12 @@ record ReceivedStatus(ReceivedSpan source, boolean isHealthy) implements BrokerS
 
   static List<SpanRef> evidence(List<ReceivedStatus> statuses) {
     return statuses.stream().limit(MAX_EXAMPLES).map(each -> each.source.ref()).toList();
+  }
+
+  /** Each leader, and each follower that it lacks. */
+  static List<Criterion> criteria(ClusterSnapshot.Blame<ReceivedStatus> blame) {
+    return blame.leaders().stream()
+        .flatMap(leader -> blame.followers().stream().map(it -> Criterion.of(leader.broker(), it)))
+        .toList();
   }
 }

@@ -1,19 +1,40 @@
 package io.meshspan.diagnosis.detect.replication;
 
+import static io.meshspan.model.replication.PartitionFault.BELOW_MINIMUM;
+import static io.meshspan.model.replication.PartitionFault.STALLED;
+import static io.meshspan.model.replication.PartitionFault.UNDER_REPLICATED;
+
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Vitals;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The clusters that send spans of the family {@code replication}, one for each mesh. */
 public final class ReplicatedClusters {
+  private static final Map<String, BiFunction<ClusterHealth, FindingReport, Health>> CHECKS =
+      new TreeMap<>(
+          Map.of(
+              KindNames.FENCED_BROKER,
+                  (cluster, open) -> cluster.ofFenced(open.subjects().get(0).text()),
+              KindNames.OFFLINE_PARTITIONS, (cluster, open) -> cluster.ofOffline(),
+              KindNames.STALLED_PARTITIONS,
+                  (cluster, open) -> cluster.ofLag(open, STALLED, BELOW_MINIMUM),
+              KindNames.OUT_OF_SYNC, (cluster, open) -> cluster.ofLag(open, UNDER_REPLICATED),
+              KindNames.FLAPPING_IN_SYNC, ClusterHealth::ofFlaps));
+
   private final Nodes nodes;
   private final Quorums quorums;
   private final Reporter reporter;
@@ -45,6 +66,22 @@ public final class ReplicatedClusters {
   public void evaluate(long now) {
     Set<Node> withoutLeader = quorums.nodesWithoutLeader();
     byMesh.values().removeIf(cluster -> !cluster.evaluate(withoutLeader, now));
+    Map<MeshId, ClusterHealth> health = new HashMap<>();
+    CHECKS.forEach(
+        (kind, check) ->
+            reporter.verify(
+                kind,
+                open ->
+                    byMesh.containsKey(open.mesh())
+                        ? check.apply(
+                            health.computeIfAbsent(
+                                open.mesh(),
+                                mesh ->
+                                    new ClusterHealth(
+                                        byMesh.get(mesh).brokers, withoutLeader, now)),
+                            open)
+                        : Health.UNKNOWN,
+                now));
   }
 
   Stream<ClusterReading> readings(long now) {

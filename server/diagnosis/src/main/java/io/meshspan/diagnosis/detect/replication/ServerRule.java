@@ -13,6 +13,7 @@ import static io.meshspan.model.names.SpanNames.REPLICATION_SLOW_IO;
 import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
 
 import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.ClusterReading;
@@ -28,10 +29,10 @@ public final class ServerRule implements Rule {
   private final ReplicatedClusters clusters;
 
   public ServerRule(Nodes nodes, Reporter reporter) {
-    disks = new SlowDisks(reporter);
-    directories = new Directories(reporter);
-    certificates = new Certificates(reporter);
-    handshakes = new Handshakes(certificates, reporter);
+    disks = new SlowDisks(nodes, reporter);
+    directories = new Directories(nodes, reporter);
+    certificates = new Certificates(nodes, reporter);
+    handshakes = new Handshakes(nodes, certificates, reporter);
     quorums = new Quorums(nodes, reporter);
     clusters = new ReplicatedClusters(nodes, quorums, reporter);
   }
@@ -40,10 +41,12 @@ public final class ServerRule implements Rule {
   public void subscribe(Subscriptions spans) {
     spans.add(RAFT_LOG_FLUSH, disks::onFlush);
     spans.add(REPLICATION_SLOW_IO, disks::onSlowIo);
+    spans.add(REPLICATION_STATUS, disks::onStatus);
     spans.add(MESH_NODE_PAUSE, disks::onPause);
     spans.add(MESH_DISK_STATUS, directories::onStatus);
     spans.add(MESH_CERTIFICATE_STATUS, certificates::onStatus);
     spans.add(MESH_HANDSHAKE_FAILURE, handshakes::onFailure);
+    spans.addTyped(handshakes::onSpan);
     spans.add(RAFT_STATUS, quorums::onStatus);
     spans.add(RAFT_SESSION_EXPIRY, quorums::onSessionExpiry);
     spans.add(REPLICATION_STATUS, clusters::onStatus);
@@ -64,6 +67,11 @@ public final class ServerRule implements Rule {
     handshakes.evaluate(now);
     quorums.evaluate(now);
     clusters.evaluate(now);
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    disks.onAccepted(accepted, now);
   }
 
   /** The clusters with replicated partitions. */

@@ -2,12 +2,17 @@ package io.meshspan.diagnosis.detect.replication;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.REPLICATION_DISK_OPERATION;
 import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_APPEND;
 import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ;
 
+import io.meshspan.diagnosis.baseline.rhythm.Rhythm;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
@@ -20,6 +25,7 @@ import io.meshspan.diagnosis.topology.node.NodeActivity;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -32,9 +38,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Finds {@code slow-disk}: a server whose flushes, appends or reads stay slow, or keep stalling.
@@ -76,10 +84,16 @@ public final class SlowDisks {
     final Map<Operation, SlowOperations> disks = new EnumMap<>(Operation.class);
     long usualFlush = -1;
     boolean hasFlushed;
+    long fastFlushAt = NEVER;
+
+    /** Appends and reads are reported only if they are slow, so a status shows that none is. */
+    long statusAt = NEVER;
+
     final Deque<Span> pauses = new ArrayDeque<>();
   }
 
   private final Reporter reporter;
+  private final NodeChecks checks;
 
   private final Map<Node, Server> servers = new LinkedHashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>();
@@ -87,7 +101,8 @@ public final class SlowDisks {
 
   private record Pending(Operation operation, ReceivedSpan slow) {}
 
-  public SlowDisks(Reporter reporter) {
+  public SlowDisks(Nodes nodes, Reporter reporter) {
+    this.checks = new NodeChecks(nodes, reporter);
     this.reporter = reporter;
   }
 
@@ -101,16 +116,64 @@ public final class SlowDisks {
     Server server = servers.computeIfAbsent(node, any -> new Server());
     server.hasFlushed = true;
     long nanos = span.durationNanos();
-    if (nanos >= threshold(node) && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)) {
+    if (nanos >= threshold(node)
+        && nanos >= FACTOR * usualFlush(node).orElse(SECOND / FACTOR)
+        && !isAccepted(Operation.FLUSH, span, node)) {
       add(Operation.FLUSH, span, node, now);
-    } else {
+      return;
+    }
+    server.fastFlushAt = now;
+    if (alertOf(node).isEmpty()) {
       server.usualFlush =
           server.usualFlush < 0 ? nanos : server.usualFlush + (nanos - server.usualFlush) / 32;
     }
   }
 
+  public void onStatus(Span span, Node node, long now) {
+    if (!node.isWatched() && Brokers.isActive(new ReceivedSpan(node, span, now))) {
+      servers.computeIfAbsent(node, any -> new Server()).statusAt = now;
+    }
+  }
+
+  private Optional<FindingReport> alertOf(Node node) {
+    return reporter.find(node.findingKey(KindNames.SLOW_DISK)).filter(each -> !each.isHint());
+  }
+
+  /** Takes the present durations as normal. Twice as much is slow again. */
+  public void onAccepted(FindingReport accepted, long now) {
+    servers.forEach(
+        (node, server) -> {
+          if (node.findingKey(KindNames.SLOW_DISK).equals(accepted.findingKey())) {
+            long at =
+                node.activity().spanTime(now) + MINUTE; // a rhythm learns nothing during an alert
+            server.disks.forEach(
+                (operation, disk) ->
+                    acceptedOf(operation, node).add(at, at + disk.longest(), Rhythm.MAX_MEMORY));
+            server.disks.clear();
+            pending.removeIf(each -> each.slow().node().equals(node));
+          }
+        });
+  }
+
+  private Rhythm acceptedOf(Operation operation, Node node) {
+    return reporter.rhythms().of(node.findingKey(KindNames.SLOW_DISK), operation.name());
+  }
+
+  private boolean isAccepted(Operation operation, Span span, Node node) {
+    return span.durationNanos() < 2 * acceptedOf(operation, node).longest(span.endEpochNanos());
+  }
+
   /** The lower of its own and its peers' median, so that a disk that was always slow is found. */
   private OptionalLong usualFlush(Node node) {
+    OptionalLong beforeAlert =
+        alertOf(node).stream()
+            .flatMap(it -> it.criteria().stream())
+            .filter(it -> it.name().equals(SpanNames.RAFT_LOG_FLUSH) && !it.value().isEmpty())
+            .mapToLong(Criterion::number)
+            .min();
+    if (beforeAlert.isPresent()) {
+      return beforeAlert;
+    }
     long[] peers =
         peersOf(node, Operation.FLUSH).stream()
             .mapToLong(each -> each.usualFlush)
@@ -136,7 +199,9 @@ public final class SlowDisks {
   }
 
   private void add(Operation operation, Span span, Node node, long now) {
-    if (node.isPastStartup(now) && pending.size() < Nodes.MAX_NODES) {
+    if ((node.isPastStartup(now) || alertOf(node).isPresent())
+        && !isAccepted(operation, span, node)
+        && pending.size() < Nodes.MAX_NODES) {
       pending.addLast(new Pending(operation, new ReceivedSpan(node, span, now)));
     }
   }
@@ -161,16 +226,33 @@ public final class SlowDisks {
         each.remove();
         // Skips it if the node was frozen meanwhile without reporting a pause.
         if (operation.node().steadyAt() <= operation.at() - operation.span().durationNanos()) {
-          accept(next);
+          accept(next, now);
           changed.add(operation.node());
         }
       }
     }
     changed.forEach(node -> evaluate(node, servers.get(node), now));
+    checks.verify(KindNames.SLOW_DISK, servers, SlowDisks::healthOf, now);
     if (now - cleanedAt > MINUTE) {
       cleanedAt = now;
       servers.keySet().removeIf(Node::isRetired);
     }
+  }
+
+  /** Each type of span that has shown the fault must show its end. */
+  private static Health healthOf(FindingReport open, Server server) {
+    Map<String, Long> observedAt =
+        Map.of(
+            SpanNames.RAFT_LOG_FLUSH,
+            server.fastFlushAt,
+            SpanNames.REPLICATION_SLOW_IO,
+            server.statusAt);
+    return Health.ofAll(
+        Stream.concat(
+                open.criteria().stream().map(Criterion::name),
+                open.evidence().stream().map(SpanRef::name))
+            .filter(observedAt::containsKey)
+            .map(name -> Health.healthy(observedAt.get(name))));
   }
 
   /** Whether the span of a pause that has prolonged an operation may still be on its way. */
@@ -182,17 +264,18 @@ public final class SlowDisks {
         && now - operation.at() < MINUTE;
   }
 
-  private void accept(Pending next) {
+  private void accept(Pending next, long now) {
     Server server = servers.computeIfAbsent(next.slow().node(), any -> new Server());
     SlowOperations disk =
         server.disks.computeIfAbsent(next.operation(), any -> new SlowOperations());
     disk.add(next.slow());
     server.pauses.forEach(disk::removeOverlapping);
-    if (reporter
-        .find(next.slow().node().findingKey(KindNames.SLOW_DISK))
-        .filter(open -> open.confidence() == Confidence.VERY_LIKELY)
-        .isPresent()) {
+    Optional<FindingReport> alert = alertOf(next.slow().node());
+    if (alert.filter(open -> open.confidence() == Confidence.VERY_LIKELY).isPresent()) {
       disk.clearStalls();
+    } else if (alert.isPresent() && next.slow().span().durationNanos() >= SlowOperations.STALL) {
+      reporter.answer(
+          alert.get().findingKey(), Health.FAULTY, now); // earlier ones may be forgotten
     }
   }
 
@@ -223,7 +306,7 @@ public final class SlowDisks {
           Confidence.VERY_LIKELY,
           Sentence.SLOW_DISK.with(node, parts),
           evidence,
-          KEEP_OPEN,
+          Math.max(KEEP_OPEN, 2 * median(evidence).toNanos()),
           now);
       return;
     }
@@ -285,9 +368,27 @@ public final class SlowDisks {
     long until =
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
     List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
+    String usual = usualFlush(node).stream().mapToObj(Long::toString).findAny().orElse("");
+    List<Criterion> criteria =
+        Stream.concat(
+                Stream.of(Criterion.hold(keepFor)),
+                evidence.stream()
+                    .map(each -> each.span().name())
+                    .distinct()
+                    .map(
+                        name ->
+                            new Criterion(
+                                node.name(), name, usual, name.equals(SpanNames.RAFT_LOG_FLUSH))))
+            .toList();
     reporter.report(
         new Detection(
-            node.findingKey(KindNames.SLOW_DISK), confidence, since, until, statement, spans),
+            node.findingKey(KindNames.SLOW_DISK),
+            confidence,
+            since,
+            until,
+            statement,
+            spans,
+            criteria),
         keepFor,
         now);
   }

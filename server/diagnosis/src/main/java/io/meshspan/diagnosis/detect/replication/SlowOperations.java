@@ -22,7 +22,7 @@ final class SlowOperations {
 
   private static final long MAX_INTERRUPTION = 2500 * MILLI;
   private static final long HANG = 5 * SECOND;
-  private static final long STALL = SECOND;
+  static final long STALL = SECOND;
   private static final int MIN_STALLS = 3;
   private static final long STALLS_WITHIN = 5 * MINUTE;
   private static final int MAX_KEPT = 256;
@@ -60,6 +60,11 @@ final class SlowOperations {
                 > each.span().durationNanos();
     series.removeIf(overlaps);
     stalls.removeIf(overlaps);
+  }
+
+  /** The duration of the slowest operation in the latest series, or 0. */
+  long longest() {
+    return series.stream().mapToLong(each -> each.span().durationNanos()).max().orElse(0);
   }
 
   boolean wasSlowSince(long time) {

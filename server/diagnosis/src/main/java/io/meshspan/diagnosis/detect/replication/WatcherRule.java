@@ -4,6 +4,7 @@ import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.detect.replication.WatcherStatuses.Status;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Sources;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -18,13 +19,12 @@ import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.store.node.MeshId;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** Finds {@code lost-cluster}, and keeps findings open while nobody can see their cluster. */
+/** Finds {@code lost-cluster}. */
 public final class WatcherRule implements Rule {
   /** Leaves a watcher time to restart. */
   private static final long SILENCE = 2 * Times.MINUTE;
@@ -33,7 +33,6 @@ public final class WatcherRule implements Rule {
   private final Reporter reporter;
   private final SustainedFindings lost;
   private final WatcherStatuses statuses;
-  private final Set<MeshId> forgotten = new HashSet<>();
 
   public WatcherRule(Nodes nodes, Reporter reporter, Runnable onDropped) {
     this.nodes = nodes;
@@ -49,7 +48,7 @@ public final class WatcherRule implements Rule {
   /** Stops waiting for the watchers that are chosen by mesh and service, and drops their nodes. */
   public void forget(BiPredicate<MeshId, String> isChosen) {
     Predicate<Status> isOver = each -> isChosen.test(each.mesh(), each.service());
-    statuses.all().filter(isOver).forEach(each -> forgotten.add(each.mesh()));
+    List<MeshId> forgotten = statuses.all().filter(isOver).map(Status::mesh).toList();
     statuses.removeIf(isOver);
     nodes.forgetWatched(node -> forgotten.contains(node.mesh()));
   }
@@ -79,14 +78,22 @@ public final class WatcherRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    forgotten.forEach(mesh -> reporter.abandon(keyOf(mesh), now));
-    forgotten.clear();
+
     statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
     lost.endUnseen();
-    // endUnseen() does not end a restored finding.
-    statuses.all().filter(it -> it.isReading(now)).forEach(it -> reporter.expire(keyOf(it.mesh())));
+    reporter.verify(
+        KindNames.LOST_CLUSTER,
+        open -> statuses.of(open.mesh()).map(it -> healthOf(it, now)).orElse(Health.GONE),
+        now);
     nodes.forgetWatched(node -> isGone(node, statuses.of(node.mesh()), now));
+  }
+
+  private static Health healthOf(Status status, long now) {
+    if (status.hasStopped()) {
+      return Health.UNKNOWN;
+    }
+    return status.isReading(now) ? Health.recovered(status.at()) : Health.FAULTY;
   }
 
   /** Only agents can take the place of a watcher that has announced no stop. */
@@ -115,9 +122,7 @@ public final class WatcherRule implements Rule {
   private void onUnread(Status status, long now) {
     boolean hasAgents = hasAgents(status, now);
     FindingKey key = keyOf(status.mesh());
-    if (!hasAgents) {
-      reporter.keepAll(status.mesh(), now);
-    } else if (reporter.isOpen(key)) { // old readings must not outvote the agents
+    if (hasAgents && reporter.isOpen(key)) { // old readings must not outvote the agents
       nodes.forgetWatched(node -> node.mesh().equals(status.mesh()));
     }
     boolean isSilent = status.isOlderThan(SILENCE, now);

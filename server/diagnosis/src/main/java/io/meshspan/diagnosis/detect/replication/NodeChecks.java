@@ -1,0 +1,28 @@
+package io.meshspan.diagnosis.detect.replication;
+
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
+import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Verifies findings whose subject is one node. */
+record NodeChecks(Nodes nodes, Reporter reporter) {
+  /** Checks a rule's state of that node. Without one, the answer is unknown. */
+  <T> void verify(
+      String kind, Map<Node, T> states, BiFunction<FindingReport, T, Health> check, long now) {
+    reporter.verify(
+        kind,
+        open ->
+            nodes.healthOf(
+                open.mesh(),
+                open.subjects().get(0).text(),
+                node ->
+                    states.containsKey(node)
+                        ? check.apply(open, states.get(node))
+                        : Health.UNKNOWN),
+        now);
+  }
+}
