@@ -6,8 +6,6 @@ import static io.meshspan.model.names.AttributeNames.MESH_DISK_DIRECTORY;
 import static io.meshspan.model.names.AttributeNames.MESH_DISK_ERROR;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Criterion;
-import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -87,27 +85,22 @@ public final class Directories {
           }
         });
     failed.endUnseen();
-    checks.verify(KindNames.FAILED_DISK, byNode, Directories::healthOf, now);
+    checks.verify(KindNames.FAILED_DISK, byNode, (open, own) -> healthOf(own), now);
   }
 
   private static long reportedAt(Map<String, Directory> own) {
     return own.values().stream().mapToLong(each -> each.latest.at()).max().orElse(NEVER);
   }
 
-  /** A directory that is not reported may have been removed, or its status may be yet to come. */
-  private static Health healthOf(FindingReport open, Map<String, Directory> own) {
-    if (own.values().stream().anyMatch(each -> each.failure != null)) {
-      return Health.UNKNOWN;
-    }
-    boolean areReported =
-        !open.criteria().isEmpty()
-            && open.criteria().stream().allMatch(each -> own.containsKey(each.name()));
-    return areReported ? Health.recovered(reportedAt(own)) : Health.healthy(reportedAt(own));
+  /** One status proves nothing: a restarted node sees a failure only when it next writes. */
+  private static Health healthOf(Map<String, Directory> own) {
+    boolean hasFailure = own.values().stream().anyMatch(each -> each.failure != null);
+    return hasFailure ? Health.UNKNOWN : Health.healthy(reportedAt(own));
   }
 
   private void reportFailure(ReceivedSpan failure, long now) {
     long since = failure.span().endEpochNanos();
-    String path = Brokers.nameIn(failure.span(), MESH_DISK_DIRECTORY);
+
     failed.accept(
         new Detection(
             failure.node().findingKey(KindNames.FAILED_DISK),
@@ -115,9 +108,10 @@ public final class Directories {
             since,
             since + now - failure.at(),
             Sentence.DIRECTORY_FAILED.with(
-                failure.node(), path, Brokers.nameIn(failure.span(), MESH_DISK_ERROR)),
-            List.of(failure.ref()),
-            List.of(Criterion.of(failure.node().name(), path))),
+                failure.node(),
+                Brokers.nameIn(failure.span(), MESH_DISK_DIRECTORY),
+                Brokers.nameIn(failure.span(), MESH_DISK_ERROR)),
+            List.of(failure.ref())),
         0,
         now);
   }
