@@ -429,7 +429,8 @@ groups:
       Also reported if the members keep crashing. A group that commits rarely may wait 2.5 times as
       long as its baseline. It is a hint until that baseline is known, or if the partition gets no
       further records. A partition is not reported while its member is also 30 s behind on another
-      one that advances.
+      one that advances. It is resolved when each stuck partition has a commit, not when the members
+      leave.
     check: >-
       Look for a poison-pill record or a hung call in the consumer. With Meshspan's agent, its node
       page shows errors and stuck threads; otherwise use its log and a thread dump.
@@ -457,7 +458,9 @@ groups:
     note: >-
       The backlog of the group or of one member must grow four times in a row, over about 2 minutes.
       During an import, with over three times the usual records and faster reading, lag may reach
-      1.5 times its learned peak. An import that is not learned yet is a hint below 10 minutes.
+      1.5 times its learned peak. An import that is not learned yet is a hint below 10 minutes. It
+      is resolved once the backlog has shrunk for 2 minutes, or the lag is below the threshold. An
+      accepted lag alerts again when it has doubled.
     check: >-
       Check what the consumers wait for while they process a record. Add consumers if the group has
       more partitions than members.
@@ -485,7 +488,8 @@ groups:
     note: >-
       A batch consumer may stay away twice as long as usual. It is a hint if the group was seen for
       under 45 s (12 s when a watcher starts), left after working off a backlog, pauses for an hour
-      or more, or was replaced by another group. Groups that were inactive for 24 hours are ignored.
+      or more, or was replaced by another group. Groups that were inactive for 24 hours get no new
+      finding. An alert lasts until the group is active again, or deleted, or you accept it.
     check: >-
       Check that the consumers are running and can authenticate. If the group is no longer needed,
       delete it.
@@ -512,7 +516,8 @@ groups:
     note: >-
       Needs 3 late polls or late rebalances in 20 minutes, 3 missed session timeouts in 10 minutes,
       6 leaves within 20 s of joining in 5 minutes, or 10 requests for a new assignment in 5
-      minutes. A watcher cannot see the reason, and needs 4 rejoins in 6 minutes.
+      minutes. A watcher cannot see the reason, and needs 4 rejoins in 6 minutes. It is resolved
+      once the group has had members for twice the storm's interval, and at least a minute.
     check: >-
       If the member exceeds max.poll.interval, fetch fewer records per poll or raise the interval.
       Otherwise look for crashes, GC pauses and lost connections.

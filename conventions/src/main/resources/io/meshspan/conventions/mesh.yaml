@@ -1119,8 +1119,7 @@ groups:
       over two minutes. It is a hint while agents report from the cluster.
     note: >-
       Ends when any watcher reads the cluster again. After the last watcher's graceful shutdown, the
-      cluster's findings end within 3 minutes. Those with a fixed duration, such as `lost-records`,
-      last their full time.
+      cluster's alerts close without data within 15 minutes.
     check: >-
       Check that the watcher is running, and read its log. Check its credentials, its network path
       to the cluster, and that the cluster is up.
@@ -1161,7 +1160,8 @@ groups:
       Either free space has fallen for 15 s to its lowest in 18 minutes, and runs out within 2
       minutes. Or it is below 20 %, and its low point has fallen in three periods of 6 minutes. A
       fall that has ended harmlessly twice is a hint until 10 minutes are left. A compaction that
-      fits is ignored until 2 minutes are left; a reassignment is not.
+      fits is ignored until 2 minutes are left; a reassignment is not. A disk with under 1 % of free
+      space has not recovered.
     check: Reduce retention, move data to other nodes, or expand the volume.
     next: Free up space on {node}, or expand its volume.
     evidence:

@@ -754,7 +754,8 @@ groups:
       A read is slow from 500 ms, and a flush must also take five times its baseline. Slowness must
       last 4 s, or 20 s if most peers are slow too. Three operations of 1 s within 5 minutes also
       count, as does one of 5 s. A commit log's sync that delays no write is a hint, unless it takes
-      30 s or repeats within 3 minutes.
+      30 s or repeats within 3 minutes. After you accept slow flushes, twice their duration alerts
+      again; the level is kept for 22 days.
     check: Check the latency of its disk, the file system's journal, and what else uses the disk.
     next: Check disk latency and utilization on {subject}, and what else uses that disk.
     evidence:

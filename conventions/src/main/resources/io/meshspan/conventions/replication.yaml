@@ -1000,7 +1000,9 @@ groups:
       is missing. The broker did not announce a shutdown.
     note: >-
       It is a hint for a broker without the agent that no traced partition misses. A watcher waits
-      30 s if it did not see how the broker left, and `--restart-time` after a graceful shutdown.
+      30 s if it did not see how the broker left, and `--restart-time` after a graceful shutdown. It
+      is resolved when the broker is active again, and closes without data if the broker is
+      unregistered.
     check: Check that the broker is up and can reach the active controller, and look for GC pauses.
     next: Check that {subject} is up and can reach the active controller.
     evidence:
