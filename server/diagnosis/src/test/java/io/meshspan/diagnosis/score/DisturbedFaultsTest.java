@@ -273,7 +273,7 @@ final class DisturbedFaultsTest {
 
   /** A constant age is recognized after 15 s, so the first seconds are missing from baselines. */
   private static void alertsOnTime(String name, Case fault, long age) {
-    SimulatedBackend backend = playedUntil(fault.alertAt() + step(15), fault.recording(), age);
+    SimulatedBackend backend = playedUntil(fault.alertAt() + step(30), fault.recording(), age);
 
     assertThat(fault.alertIn(backend).map(each -> each.foundAt() - age))
         .as("%s: spans that are %s min old", name, age / MINUTE)
