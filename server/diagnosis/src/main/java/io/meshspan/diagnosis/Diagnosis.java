@@ -138,7 +138,7 @@ public final class Diagnosis {
     Diagnosis next = new Diagnosis(kinds, source, blindSpots);
     next.restoreBaselines(new ObjectMapper().valueToTree(baselines()), now);
     next.restoreSenders(senders(before), now);
-    next.restore(findings(), now, now);
+    next.restore(Stream.concat(findings().stream(), withdrawn().stream()).toList(), now, now);
     return next;
   }
 
@@ -252,6 +252,13 @@ public final class Diagnosis {
   /** The latest findings, oldest first. */
   public List<Finding> findings() {
     return log.findings();
+  }
+
+  /**
+   * The latest withdrawn findings. {@link #restore} and {@link #adopt} take them among the others.
+   */
+  public List<Finding> withdrawn() {
+    return log.withdrawn();
   }
 
   /** Computes the coverage. Takes time proportional to the number of nodes. */

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.state.StateFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Persists findings across restarts. */
 public final class FindingsFile {
@@ -15,6 +16,7 @@ public final class FindingsFile {
 
   private final StateFile file;
 
+  /** The findings include withdrawn ones. */
   public record Content(List<Finding> findings, long savedAt) {}
 
   public FindingsFile(Path path) {
@@ -25,12 +27,21 @@ public final class FindingsFile {
     return file.read(
         json ->
             new Content(
-                json.required("findings").valueStream().map(FindingJson::read).toList(),
+                Stream.concat(
+                        json.required("findings").valueStream(),
+                        json.path("withdrawn").valueStream())
+                    .map(FindingJson::read)
+                    .toList(),
                 FindingJson.nanos(json.required("savedAt"))));
   }
 
   public void write(List<Finding> findings, long now) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("savedAt", FindingJson.time(now));
-    file.write(json.set("findings", FindingJson.write(findings)));
+    // Apart, since an older version would restore them as resolved.
+    json.set(
+        "withdrawn", FindingJson.write(findings.stream().filter(Finding::isWithdrawn).toList()));
+    json.set(
+        "findings", FindingJson.write(findings.stream().filter(it -> !it.isWithdrawn()).toList()));
+    file.write(json);
   }
 }

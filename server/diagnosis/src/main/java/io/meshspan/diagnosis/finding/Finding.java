@@ -87,7 +87,7 @@ public record Finding(
     return new Finding(id, report, foundAt, state, incident, cause, others);
   }
 
-  Finding inIncident(long other, OptionalLong newCause) {
+  public Finding inIncident(long other, OptionalLong newCause) {
     return new Finding(id, report, foundAt, state, other, newCause, changes);
   }
 }

@@ -43,6 +43,8 @@ public final class FindingLog {
 
   private static final int MAX_PAST_ALERTS = 20_000;
 
+  private static final int MAX_WITHDRAWN = 200;
+
   /** Crashes that follow each other within this time belong to one incident. */
   private static final long CRASH_LOOP = 5 * MINUTE;
 
@@ -55,6 +57,7 @@ public final class FindingLog {
   private final Map<FindingKey, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
+  private final List<Finding> pastWithdrawn = new ArrayList<>();
 
   /** When a merged finding began according to this backend's rules, by id. */
   private final Map<Long, Long> ownSince = new HashMap<>();
@@ -101,9 +104,13 @@ public final class FindingLog {
   /** Adds the findings of an earlier run. Their rules must verify the open ones. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
+      lastId = Math.max(lastId, each.id());
+      if (each.isWithdrawn()) {
+        pastWithdrawn.add(each);
+        continue;
+      }
       all.put(each.id(), each);
       latestIds.put(keyOf(each), each.id());
-      lastId = Math.max(lastId, each.id());
       if (each.isOpen()) {
         putOpen(keyOf(each), Verification.restored(each, savedAt, now));
       }
@@ -124,6 +131,7 @@ public final class FindingLog {
     latestIds.clear();
     updated.clear();
     withdrawn.clear();
+    pastWithdrawn.clear();
     ownSince.clear();
     lastId = 0;
     restore(merger.findings(), Math.min(evaluatedAt, now), now);
@@ -436,7 +444,12 @@ public final class FindingLog {
   private void withdraw(Finding finding) {
     removeOpen(keyOf(finding));
     remove(finding);
-    withdrawn.add(finding.after(Event.DISPROVED, NEVER, ""));
+    Finding disproved = finding.after(Event.DISPROVED, NEVER, "");
+    withdrawn.add(disproved);
+    pastWithdrawn.add(disproved);
+    if (pastWithdrawn.size() > MAX_WITHDRAWN) {
+      pastWithdrawn.remove(pastWithdrawn.get(0).id() == lastId ? 1 : 0);
+    }
     links.release(finding.id());
   }
 
@@ -577,6 +590,11 @@ public final class FindingLog {
   /** When a finding's fault ended or was last seen. */
   public long endOf(Finding finding) {
     return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen);
+  }
+
+  /** The latest withdrawn findings. They keep their links working, and their ids from reuse. */
+  public List<Finding> withdrawn() {
+    return List.copyOf(pastWithdrawn);
   }
 
   /** All findings, oldest first. */

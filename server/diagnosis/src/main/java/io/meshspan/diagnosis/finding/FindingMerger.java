@@ -44,7 +44,9 @@ final class FindingMerger {
   FindingMerger(List<Finding> published, List<Finding> own, long evaluatedAt) {
     published.forEach(each -> merged.put(each.id(), each));
     Map<FindingKey, List<Finding>> byKey =
-        published.stream().collect(Collectors.groupingBy(FindingMerger::keyOf));
+        published.stream()
+            .filter(each -> !each.isWithdrawn())
+            .collect(Collectors.groupingBy(FindingMerger::keyOf));
     long lastId = published.stream().mapToLong(Finding::id).max().orElse(0);
     own.stream()
         .filter(each -> !each.isOpen() && each.noDataSince().isPresent())
