@@ -5,6 +5,7 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.support.Texts;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -32,6 +33,8 @@ public record Incident(long id, List<Finding> findings) {
     RESOLVED,
     /** An operator has accepted its fault as the new normal. */
     ACCEPTED,
+    /** Late spans have disproved it, or more urgent findings have displaced it. */
+    WITHDRAWN,
     /** Nothing shows whether it is over. It may be open and unverified, or closed. */
     NO_DATA;
 
@@ -139,6 +142,9 @@ public record Incident(long id, List<Finding> findings) {
   }
 
   public State state() {
+    if (findings.get(0).isWithdrawn()) {
+      return State.WITHDRAWN;
+    }
     List<Finding> open = decisive().stream().filter(Finding::isOpen).toList();
     if (open.isEmpty()) {
       if (acceptedBy().isPresent()) {
@@ -152,12 +158,40 @@ public record Incident(long id, List<Finding> findings) {
         : State.NO_DATA;
   }
 
+  /** Since when none of its open findings is verified. Empty unless that is so. */
+  public OptionalLong unverifiedSince() {
+    return state() != State.NO_DATA
+        ? OptionalLong.empty()
+        : decisive().stream()
+            .filter(Finding::isOpen)
+            .flatMapToLong(it -> it.noDataSince().stream())
+            .max();
+  }
+
+  /** The findings that an operator may accept. */
+  public List<Finding> acceptable() {
+    return findings.stream().filter(Finding::isAcceptable).toList();
+  }
+
   /** Who has accepted one of its faults as the new normal. */
   public Optional<String> acceptedBy() {
     return Stream.concat(Stream.of(root()), current(findings))
         .map(each -> each.state().acceptedBy())
         .filter(each -> !each.isEmpty())
         .findFirst();
+  }
+
+  /** Returns the incident without its silenced findings, and with the lead as its root. */
+  public Incident ledBy(Finding lead, Set<Long> silenced) {
+    List<Finding> kept = new ArrayList<>();
+    for (Finding each : findings) {
+      if (each.id() == lead.id()) {
+        kept.add(each.inIncident(id, OptionalLong.empty()));
+      } else if (!silenced.contains(each.id()) && (each.isOpen() || each.cause().isPresent())) {
+        kept.add(each.inIncident(id, OptionalLong.of(each.cause().orElse(lead.id()))));
+      }
+    }
+    return new Incident(id, kept);
   }
 
   private Finding last() {

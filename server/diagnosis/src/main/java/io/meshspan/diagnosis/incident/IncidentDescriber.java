@@ -103,6 +103,19 @@ public final class IncidentDescriber {
         ranked.stream().flatMap(each -> runbookOf(each.report()).stream()).findFirst().orElse(""));
   }
 
+  /** The title of what alerts in an incident, which may not be its root. Empty if nothing does. */
+  public Optional<String> alertTitle(IncidentFields fields) {
+    Finding root = fields.incident().root();
+    return fields.incident().findings().stream()
+        .filter(each -> each.isOpen() && !each.report().isHint() && !silenced.contains(each.id()))
+        .max(comparing(this::severityOf))
+        .map(
+            each ->
+                silenced.contains(root.id())
+                    ? new FindingNames(each.report()).title(titleOf(each.report()))
+                    : fields.title());
+  }
+
   /** The title of a finding's kind. One that was stored may have none, or an outdated one. */
   private String titleOf(FindingReport report) {
     FindingKind kind = kinds.byName().get(report.kind());
