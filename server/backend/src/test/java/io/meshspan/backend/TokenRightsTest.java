@@ -55,6 +55,7 @@ final class TokenRightsTest {
       Set.of(
           "POST /api/meshspan/silences",
           "DELETE /api/meshspan/silences/:id",
+          "POST /api/meshspan/accept",
           "POST /api/meshspan/forget",
           "POST /api/archive/:id");
 

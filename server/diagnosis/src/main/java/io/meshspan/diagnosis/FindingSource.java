@@ -12,6 +12,9 @@ public interface FindingSource {
   /** The findings at the last evaluation, oldest first. */
   List<Finding> findings();
 
+  /** The findings, followed by the latest withdrawn ones. */
+  List<Finding> findingsAndWithdrawn();
+
   /** Returns the coverage. With thousands of nodes it may be several seconds old. */
   Coverage coverage();
 
@@ -24,6 +27,9 @@ public interface FindingSource {
    * @return false if the node is unknown
    */
   boolean forget(MeshId mesh, String node);
+
+  /** Closes findings as the new normal, in the name of an operator. May block. */
+  void accept(List<Finding> findings, String by);
 
   /** Whether a mesh has a node of this name. May block. */
   boolean knows(MeshId mesh, String node);

@@ -12,8 +12,12 @@ import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.diagnosis.summary.Verdict;
+import io.meshspan.diagnosis.topology.node.Presence;
+import io.meshspan.diagnosis.vitals.Figure;
+import io.meshspan.diagnosis.vitals.Vitals;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.MeshId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,6 +112,43 @@ final class VerdictTest {
           scene.span(node, "GET /", i / 10.0).as(SpanKind.SERVER).lasting(i % 10 == 9 ? 1 : 0.01);
       (i % 10 < failingOfTen ? span.failing("broken") : span).add();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SENDING, 0, ok", "SILENT, 0, no data", "SILENT, 5, ok"})
+  void aClientWithoutRequestsIsNotOkWhileItsClusterIsGone(
+      Presence cluster, int rate, String state) {
+    List<Figure> requests = List.of(Figure.of(Figure.Name.REQUEST_RATE, rate, ""));
+    List<String> none = List.of();
+    VitalsSnapshot vitals =
+        new VitalsSnapshot(
+            Scene.START,
+            List.of(
+                new Vitals(
+                    "kafka",
+                    MeshId.DEFAULT,
+                    Vitals.Type.BROKERS,
+                    none,
+                    none,
+                    cluster,
+                    0,
+                    List.of(),
+                    false),
+                new Vitals(
+                    "producer",
+                    MeshId.DEFAULT,
+                    Vitals.Type.SERVICE,
+                    none,
+                    none,
+                    Presence.SENDING,
+                    0,
+                    requests,
+                    false)));
+
+    JsonNode verdict =
+        new Verdict(vitals, Coverage.NONE, Scene.START).write(List.of(), Optional.empty());
+
+    assertThat(verdict.at("/services/0/state").asText()).isEqualTo(state);
   }
 
   @Test

@@ -23,7 +23,7 @@ import java.util.Set;
  */
 final class PageLoginFilter implements Guard.Check {
   private static final Set<String> POSTED_CONTROLS =
-      Set.of("/api/meshspan/silences", "/api/meshspan/forget");
+      Set.of("/api/meshspan/silences", "/api/meshspan/forget", "/api/meshspan/accept");
 
   /** Shows the form even during a session, to change to a token with more rights. */
   private static final String LOGIN_PATH = "/login";

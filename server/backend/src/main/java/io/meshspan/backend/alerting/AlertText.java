@@ -10,10 +10,13 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentFields;
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.store.node.MeshId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +49,11 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
             .put("confidence", report.confidence().text())
             .put("incident", Long.toString(finding.incident()));
     finding.noDataSince().ifPresent(time -> json.put("no_data_since", FindingJson.time(time)));
+    if (!notification.event().isFiring()) {
+      json.put("ended", isRoot ? notification.outcome() : outcomeOf(finding, notification));
+      String by = isRoot ? fields.incident().acceptedBy().orElse("") : finding.state().acceptedBy();
+      putIfKnown(json, "accepted_by", InertText.plain(by));
+    }
     report.traceIds().stream().limit(1).forEach(id -> json.put("trace", page + "/trace/" + id));
     json.put("severity", notification.severity().label())
         .put("incident_title", InertText.plain(fields.title()))
@@ -67,6 +75,17 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
         "details",
         InertText.plain(details(finding, EnumSet.of(Note.Type.CHECK, Note.Type.CAUSE))));
     return json;
+  }
+
+  /** A consequence may have ended in another way than its incident. */
+  private static String outcomeOf(Finding finding, Notification notification) {
+    if (!finding.isOpen()) {
+      return finding.state().phase().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+    boolean hasLeft =
+        notification.event() == Notification.Event.ENDED
+            && notification.fields().incident().until().isPresent();
+    return hasLeft ? "detached" : notification.outcome();
   }
 
   private List<String> changesOf(IncidentFields fields) {
@@ -103,25 +122,26 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
     IncidentFields fields = notification.fields();
     Finding finding = fields.incident().root();
     FindingReport report = finding.report();
+    String outcome = notification.outcome();
     String state =
         switch (notification.event()) {
           case BEGAN, CONTINUES -> "Firing";
           case CHANGED -> finding.noDataSince().isPresent() ? "No data" : "Update";
-          case ENDED ->
-              fields.incident().state() == Incident.State.NO_DATA
-                  ? "Closed without data"
-                  : "Resolved";
-          case SILENCED -> "Silenced";
-          case WITHDRAWN -> "Withdrawn";
+          case ENDED, SILENCED, WITHDRAWN, ESCALATED ->
+              outcome.substring(0, 1).toUpperCase(Locale.ROOT) + outcome.substring(1);
           case MERGED -> "Part of incident " + finding.incident();
         };
-    String caveat =
-        notification.event().isFiring() && finding.noDataSince().isPresent()
-            ? " Its source has stopped sending, so the incident stays open."
-            : "";
+    String caveat = "";
+    if (notification.event().isFiring() && finding.noDataSince().isPresent()) {
+      Instant since = Instant.ofEpochSecond(finding.noDataSince().getAsLong() / Times.SECOND);
+      caveat =
+          " Unverified since " + since + ": nothing shows its end, so the incident stays open.";
+    } else if (outcome.equals(Incident.State.ACCEPTED.label())) {
+      caveat = " Accepted by " + fields.incident().acceptedBy().orElseThrow() + ".";
+    }
     String mesh = report.mesh().equals(MeshId.DEFAULT) ? "" : ", in " + report.mesh().name();
     List<String> lines = new ArrayList<>();
-    lines.add("[" + state + "] " + InertText.chat(fields.rootCause()) + caveat);
+    lines.add("[" + state + "] " + InertText.chat(fields.rootCause() + caveat));
     addIfKnown(
         lines,
         notification.severity() + " ",

@@ -75,11 +75,15 @@ final class AlertTracker {
       List<Finding> current = due.remove(id);
       Notification next;
       if (isOpen(current)) {
-        next = continueFiring(before, group, current, describer.describe(incidents.get(id)));
+        Incident alerting = alertingPart(incidents.get(id), current.get(0), silenced);
+        next = continueFiring(before, group, current, describer.describe(alerting));
       } else {
         Event reason = reasonToResolve(group, byId, silenced);
         boolean isGone = reason == Event.WITHDRAWN || reason == Event.MERGED;
-        Incident last = isGone ? new Incident(id, List.of(group.headline())) : incidents.get(id);
+        Incident last =
+            isGone
+                ? new Incident(id, List.of(group.headline()))
+                : alertingPart(incidents.get(id), group.headline(), silenced);
         next = new Notification(reason, group, describer.describe(last));
         announced.remove(group.key());
       }
@@ -93,8 +97,28 @@ final class AlertTracker {
     }
     due.forEach(
         (id, current) ->
-            notifications.addAll(begin(current, describer.describe(incidents.get(id)))));
+            notifications.addAll(
+                begin(
+                    current,
+                    describer.describe(
+                        alertingPart(incidents.get(id), current.get(0), silenced)))));
     return notifications;
+  }
+
+  /**
+   * Leaves out what is silenced. The lead replaces a root that is silenced, or a source that sends
+   * again while others do not.
+   */
+  private static Incident alertingPart(Incident incident, Finding lead, Set<Long> silenced) {
+    Finding root = incident.root();
+    boolean lackData =
+        root.report().findingKey().isLackOfData() && lead.report().findingKey().isLackOfData();
+    if (silenced.contains(root.id()) || (lackData && !root.isOpen())) {
+      return incident.ledBy(lead, silenced);
+    }
+    return new Incident(
+        incident.id(),
+        incident.findings().stream().filter(it -> !silenced.contains(it.id())).toList());
   }
 
   private static boolean isOpen(List<Finding> due) {
@@ -165,8 +189,13 @@ final class AlertTracker {
                 new Announcements(before.headline(), before.severity().orElse(fields.severity())));
     Finding root = fields.incident().root();
     boolean isEscalated = told.escalatesTo(fields.severity());
+    var unused = told.addSilentSources(before.alerts().stream().map(Alert::finding));
+    boolean hasNewSource = told.addSilentSources(current.stream().filter(Finding::isOpen));
     boolean isChanged =
-        told.update(root) || isEscalated || fields.incident().id() != before.incident();
+        told.update(root)
+            || isEscalated
+            || hasNewSource
+            || fields.incident().id() != before.incident();
     Optional<Severity> severity = isEscalated ? Optional.of(fields.severity()) : group.severity();
     List<Alert> alerts =
         isChanged

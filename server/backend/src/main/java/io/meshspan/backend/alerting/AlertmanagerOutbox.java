@@ -71,7 +71,7 @@ final class AlertmanagerOutbox implements Outbox {
     for (Notification each : notifications) {
       // Labels are an alert's identity, so another severity is another alert.
       each.beforeEscalation()
-          .ifPresent(lower -> add(new Notification(Event.MERGED, lower, each.fields())));
+          .ifPresent(lower -> add(new Notification(Event.ESCALATED, lower, each.fields())));
       add(each);
     }
     while (resolved.size() > MAX_RESOLVED) {

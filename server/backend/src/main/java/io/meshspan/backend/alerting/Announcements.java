@@ -5,6 +5,7 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Severity;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What receivers have been told about a firing incident. Changed figures are no news, nor is a note
@@ -15,6 +16,7 @@ final class Announcements {
   private static final int MAX_CULPRITS = 5;
 
   private final Set<String> culprits = new HashSet<>();
+  private final Set<Long> silentSources = new HashSet<>();
   private Finding root;
   private long evidence;
   private Severity severity;
@@ -50,6 +52,12 @@ final class Announcements {
     root = current;
     boolean hasNewNotes = addNotes();
     return isOtherFault || (current.isOpen() && (hasChanged || hasNewNotes));
+  }
+
+  /** Records the findings that have alerts, and returns whether a further source sends nothing. */
+  boolean addSilentSources(Stream<Finding> findings) {
+    return silentSources.addAll(
+        findings.filter(it -> it.report().findingKey().isLackOfData()).map(Finding::id).toList());
   }
 
   private boolean addNotes() {

@@ -1,7 +1,9 @@
 package io.meshspan.backend.alerting;
 
 import io.meshspan.diagnosis.finding.Severity;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentFields;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,6 +35,20 @@ record Notification(
     return group.severity().orElse(fields.severity());
   }
 
+  /** How its alert has ended, such as {@code accepted}; "" while it fires. */
+  String outcome() {
+    if (event != Event.ENDED) {
+      return event.isFiring() ? "" : event.name().toLowerCase(Locale.ROOT);
+    }
+    Incident incident = fields.incident();
+    if (incident.until().isEmpty()) {
+      return "below threshold"; // what is still open is not confident enough for this receiver
+    }
+    return incident.state() == Incident.State.NO_DATA
+        ? "closed without data"
+        : incident.state().label();
+  }
+
   /** What has happened to the incident. */
   enum Event {
     BEGAN,
@@ -44,7 +60,9 @@ record Notification(
     /** Late spans have disproved it. */
     WITHDRAWN,
     /** It has turned out to be the consequence of another incident. */
-    MERGED;
+    MERGED,
+    /** An alert of a higher severity replaces it. */
+    ESCALATED;
 
     boolean isFiring() {
       return this == BEGAN || this == CHANGED || this == CONTINUES;

@@ -16,14 +16,16 @@ import io.meshspan.store.node.MeshId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds change reports for incidents and time ranges. The findings only choose the time and the
  * mesh, and keep earlier incidents out of the baseline.
  *
- * @param findings oldest first
+ * @param findings oldest first, and then withdrawn ones
  * @param now in epoch nanoseconds; for recorded spans, the time of the last one
  */
 public record ChangeReports(
@@ -42,7 +44,7 @@ public record ChangeReports(
       QueryService queries, FindingSource diagnosis, SettingsSource settings, long now) {
     IncidentDescriber describer =
         new IncidentDescriber(settings.kinds(), settings.current().rules(), Set.of());
-    return new ChangeReports(queries, diagnosis.findings(), describer, now);
+    return new ChangeReports(queries, diagnosis.findingsAndWithdrawn(), describer, now);
   }
 
   /**
@@ -93,19 +95,38 @@ public record ChangeReports(
   }
 
   /**
-   * Returns the incident with this id, or the one that the finding with this id has joined.
+   * Returns the incident with this id, or the one that the finding with this id has joined. A
+   * withdrawn finding is an incident by itself.
    *
    * @throws NotFoundException if there is neither
    */
   public static Incident find(long id, List<Finding> all) {
     String missing = "There is no incident " + id + ". Take its number from the findings.";
-    long incident =
+    return lookUp(id, all).orElseThrow(() -> new NotFoundException(missing));
+  }
+
+  /** Like {@link #find}, but empty if there is none. */
+  public static Optional<Incident> lookUp(long id, List<Finding> all) {
+    List<Incident> listed = Incident.of(all.stream().filter(it -> !it.isWithdrawn()).toList());
+    Stream<Incident> withdrawn =
         all.stream()
-            .filter(each -> each.incident() == id || each.id() == id)
-            .min(Comparator.comparing(each -> each.incident() != id))
-            .map(Finding::incident)
-            .orElseThrow(() -> new NotFoundException(missing));
-    return new Incident(incident, all.stream().filter(it -> it.incident() == incident).toList());
+            .filter(Finding::isWithdrawn)
+            .map(
+                it -> new Incident(it.id(), List.of(it.inIncident(it.id(), OptionalLong.empty()))));
+    return Stream.concat(listed.stream(), withdrawn)
+        .filter(each -> each.id() == id || each.findings().stream().anyMatch(it -> it.id() == id))
+        .min(Comparator.comparing(each -> each.id() != id));
+  }
+
+  /** A line that says what became of an incident that is no longer listed; else "". */
+  public String noteOn(long id) {
+    Incident found = find(id, findings);
+    if (found.state() == Incident.State.WITHDRAWN) {
+      return "Incident %d was withdrawn. It had said: %s\n".formatted(id, found.rootCause());
+    }
+    return found.id() == id
+        ? ""
+        : "Incident %d is part of incident %d.\n".formatted(id, found.id());
   }
 
   private ChangeReport report(
@@ -143,7 +164,7 @@ public record ChangeReports(
 
   /** The times of the other incidents that have alerted, and began before a time. */
   private List<TimeRange> incidentsBefore(long time, Optional<MeshId> mesh, long except) {
-    return Incident.of(findings).stream()
+    return Incident.of(findings.stream().filter(it -> !it.isWithdrawn()).toList()).stream()
         .filter(each -> each.id() != except && each.since() < time)
         .filter(each -> each.findings().stream().anyMatch(it -> isAlertIn(mesh, it)))
         .map(it -> new TimeRange(it.since(), Math.max(it.since(), it.until().orElse(now)) + TAIL))

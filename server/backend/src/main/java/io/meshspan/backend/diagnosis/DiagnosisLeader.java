@@ -57,6 +57,7 @@ final class DiagnosisLeader {
   private long publishedChanges = -1;
   private long publishedAt;
   private long baselinesDueAt;
+  private long savedAcceptances;
   private long savedSenderChanges;
   private long sendersSavedAt;
   private long sendersDelay;
@@ -118,9 +119,11 @@ final class DiagnosisLeader {
       publishIfDue(now);
       storage.writeDue();
       saveSendersIfDue(now);
-      if (now - baselinesDueAt >= 0) {
+      long acceptances = evaluator.acceptances();
+      if (now - baselinesDueAt >= 0 || acceptances != savedAcceptances) {
         baselinesDueAt = now + MINUTE; // in case the write throws
         baselinesDueAt = now + storage.writeBaselines();
+        savedAcceptances = acceptances;
       }
     }
     return INTERVAL;

@@ -96,6 +96,11 @@ final class LeaderView implements FindingSource {
     return published.findings();
   }
 
+  @Override
+  public List<Finding> findingsAndWithdrawn() {
+    return published.findingsAndWithdrawn();
+  }
+
   void setVitals(VitalsSnapshot next) {
     vitals = next;
   }
@@ -126,6 +131,12 @@ final class LeaderView implements FindingSource {
       nodes.forget(mesh, node);
     }
     return isKnown;
+  }
+
+  /** Asynchronous, like {@link #forget}. */
+  @Override
+  public void accept(List<Finding> findings, String by) {
+    nodes.accept(findings, by);
   }
 
   @Override

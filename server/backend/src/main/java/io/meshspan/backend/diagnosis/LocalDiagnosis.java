@@ -143,6 +143,11 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   }
 
   @Override
+  public List<Finding> findingsAndWithdrawn() {
+    return evaluator.snapshot().findings().findingsAndWithdrawn();
+  }
+
+  @Override
   public Coverage coverage() {
     return evaluator.snapshot().coverage();
   }
@@ -156,10 +161,17 @@ public final class LocalDiagnosis implements BackendDiagnosis, FindingSource {
   public boolean forget(MeshId mesh, String node) {
     boolean isKnown = knows(mesh, node);
     if (isKnown) {
-      evaluator.forget(new RuleEvaluator.ForgetRequest(mesh, node, Long.MIN_VALUE));
+      evaluator.forget(mesh, node, Long.MIN_VALUE);
       evaluate();
     }
     return isKnown;
+  }
+
+  @Override
+  public synchronized void accept(List<Finding> findings, String by) {
+    long now = now();
+    findings.forEach(each -> evaluator.accept(each.report().findingKey(), by, now));
+    evaluate();
   }
 
   @Override

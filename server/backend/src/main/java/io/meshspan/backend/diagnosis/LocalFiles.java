@@ -31,6 +31,7 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   private final RuleEvaluator evaluator;
   private long savedChanges;
   private long savedAt;
+  private long savedId;
 
   /** Restores the baselines and findings of the previous run into the diagnosis. */
   LocalFiles(Optional<Path> directory, Diagnosis diagnosis, long now) {
@@ -54,7 +55,11 @@ final class LocalFiles implements DiagnosisLeader.Storage {
   }
 
   @Override
-  public void writeFindings(PublishedFindings published) {
+  public synchronized void writeFindings(PublishedFindings published) {
+    // A notification is about to link to the new id, which a restart must not reuse.
+    if (published.findings().stream().anyMatch(it -> it.id() > savedId && !it.report().isHint())) {
+      saveFindings();
+    }
     writeDue();
   }
 
@@ -76,7 +81,9 @@ final class LocalFiles implements DiagnosisLeader.Storage {
     if (snapshot.changes() != savedChanges || !snapshot.findings().findings().isEmpty()) {
       savedChanges = snapshot.changes();
       savedAt = snapshot.findings().evaluatedAt();
-      findings.ifPresent(to -> to.write(snapshot.findings().findings(), savedAt));
+      List<Finding> all = snapshot.findings().findingsAndWithdrawn();
+      savedId = all.stream().mapToLong(Finding::id).max().orElse(0);
+      findings.ifPresent(to -> to.write(all, savedAt));
     }
   }
 

@@ -3,6 +3,7 @@ package io.meshspan.backend.diagnosis;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.support.Times;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The leader's findings, which every backend serves.
@@ -16,6 +17,10 @@ record PublishedFindings(List<Finding> findings, List<Finding> withdrawn, long e
   PublishedFindings {
     findings = List.copyOf(findings);
     withdrawn = List.copyOf(withdrawn);
+  }
+
+  List<Finding> findingsAndWithdrawn() {
+    return Stream.concat(findings.stream(), withdrawn.stream()).toList();
   }
 
   /** Returns these findings, marked as still valid at a later evaluation. */

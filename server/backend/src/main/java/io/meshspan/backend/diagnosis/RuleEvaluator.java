@@ -9,12 +9,12 @@ import io.meshspan.diagnosis.SendersFile;
 import io.meshspan.diagnosis.SpanQueue;
 import io.meshspan.diagnosis.coverage.Coverage;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,22 +36,19 @@ final class RuleEvaluator {
 
   private static final long STEP = Diagnosis.INTERVAL.toNanos();
 
-  /** Withdrawn findings are no longer listed, but event streams must still report them. */
-  private static final int MAX_WITHDRAWN = 100;
-
   /** The nodes that are expected to send are updated no more often. */
   private static final long VITALS_INTERVAL = 2 * Times.SECOND;
 
   private final Interruptions interruptions;
-  private final Queue<ForgetRequest> toForget =
-      new PriorityQueue<>(Comparator.comparingLong(ForgetRequest::at));
-  private final List<Finding> withdrawn = new ArrayList<>();
+  private final Queue<Request> requests =
+      new PriorityQueue<>(Comparator.comparingLong(Request::at));
   private Diagnosis diagnosis;
   private long senderChangesBefore;
   private long clock;
   private long evaluatedAt;
   private long coverageAt = NEVER;
   private long changes;
+  private long acceptances;
   private Coverage coverage;
   private VitalsSnapshot vitals;
   private volatile Snapshot snapshot;
@@ -65,8 +62,8 @@ final class RuleEvaluator {
   record Snapshot(
       PublishedFindings findings, long changes, Coverage coverage, VitalsSnapshot vitals) {}
 
-  /** An operator's request to forget a node. */
-  record ForgetRequest(MeshId mesh, String node, long at) {}
+  /** An operator's request, for the first evaluation from its time on. */
+  private record Request(long at, Runnable action) {}
 
   RuleEvaluator(Diagnosis diagnosis, Interruptions interruptions, long start) {
     this.diagnosis = diagnosis;
@@ -139,17 +136,14 @@ final class RuleEvaluator {
     interruptions
         .within(evaluatedAt, now)
         .ifPresent(each -> diagnosis.interrupt(each.from(), each.until()));
-    while (!toForget.isEmpty() && toForget.peek().at() <= now) {
-      ForgetRequest due = toForget.remove();
-      var unused = diagnosis.forget(due.mesh(), due.node());
+    while (!requests.isEmpty() && requests.peek().at() <= now) {
+      requests.remove().action().run();
       coverageAt = NEVER;
     }
     clock = now;
     evaluatedAt = now;
     List<Finding> changed = diagnosis.evaluate(now);
     changes += changed.size();
-    changed.stream().filter(Finding::isWithdrawn).forEach(withdrawn::add);
-    withdrawn.subList(0, Math.max(0, withdrawn.size() - MAX_WITHDRAWN)).clear();
     if (Math.abs(now - coverageAt) >= coverage.refreshNanos()) {
       coverageAt = now;
       coverage = diagnosis.coverage(now);
@@ -164,20 +158,41 @@ final class RuleEvaluator {
 
   private void takeSnapshot() {
     PublishedFindings findings =
-        new PublishedFindings(diagnosis.findings(), withdrawn, evaluatedAt);
+        new PublishedFindings(diagnosis.findings(), diagnosis.withdrawn(), evaluatedAt);
     snapshot = new Snapshot(findings, changes, coverage, vitals);
   }
 
   /** Continues the previous leader's findings, with their ids. */
   synchronized void adopt(PublishedFindings published) {
-    diagnosis.adopt(published.findings(), published.evaluatedAt(), clock);
-    withdrawn.clear();
+    diagnosis.adopt(published.findingsAndWithdrawn(), published.evaluatedAt(), clock);
     changes++;
     takeSnapshot();
   }
 
-  synchronized void forget(ForgetRequest request) {
-    toForget.add(request);
+  synchronized void forget(MeshId mesh, String node, long at) {
+    requests.add(new Request(at, () -> diagnosis.forget(mesh, node)));
+  }
+
+  /** Takes a key, since a standby has other ids. Spares a fault that is found after the request. */
+  synchronized void accept(FindingKey key, String by, long at) {
+    Runnable action =
+        () -> {
+          if (diagnosis.findings().stream()
+              .anyMatch(
+                  it ->
+                      it.isOpen()
+                          && it.foundAt() <= at
+                          && it.report().findingKey().stable().equals(key.stable()))) {
+            diagnosis.accept(key, by);
+            acceptances++;
+          }
+        };
+    requests.add(new Request(at, action));
+  }
+
+  /** Grows whenever an operator has accepted a finding, which may change a baseline. */
+  synchronized long acceptances() {
+    return acceptances;
   }
 
   synchronized boolean knows(MeshId mesh, String node) {

@@ -100,10 +100,10 @@ public final class SharedDiagnosis implements BackendDiagnosis {
   /**
    * The rules that run in this backend, and their reader.
    *
-   * @param forgotten the keys of the requests to forget a node that the rules have received
+   * @param requests the keys of the operators' requests that the rules have received
    */
   private record Runner(
-      RuleEvaluator evaluator, SpanFeedReader reader, RepeatingTask loop, Set<String> forgotten) {}
+      RuleEvaluator evaluator, SpanFeedReader reader, RepeatingTask loop, Set<String> requests) {}
 
   private SharedDiagnosis(
       Store store, Observers observers, SettingsSource settings, Scheduler scheduler) {
@@ -172,9 +172,7 @@ public final class SharedDiagnosis implements BackendDiagnosis {
     read(listing, members);
     runOrStop(members);
     runner.ifPresent(
-        each ->
-            nodes.pollForgetRequests(
-                listing, requestedAt, each.forgotten(), each.evaluator()::forget));
+        each -> nodes.pollRequests(listing, requestedAt, each.requests(), each.evaluator()));
     return elect(members, highestTerm);
   }
 
@@ -280,6 +278,8 @@ public final class SharedDiagnosis implements BackendDiagnosis {
     evaluator.readSenders(
         new SendersFile(new BufferedState(LeaderTerm.SENDERS, senders, text -> {})));
     evaluator.adopt(published);
+    // The last leader may have missed one, about a finding that these rules have only now.
+    runner.orElseThrow().requests().removeIf(key -> key.startsWith(SharedNodes.ACCEPT));
     processes.rewriteSoon();
     DiagnosisLeader next =
         new DiagnosisLeader(evaluator, leaderTerm, published, silences, settings, scheduler);

@@ -3,6 +3,8 @@ package io.meshspan.backend.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SharedDocuments.Document;
@@ -15,8 +17,12 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Lets any backend look up the leader's nodes, and ask the rules to forget one. Thread-safe. */
+/**
+ * Lets any backend look up the leader's nodes, and ask the rules to forget one or to accept
+ * findings. Thread-safe.
+ */
 final class SharedNodes {
+  static final String ACCEPT = "accept/";
   private static final String FORGET = "forget/";
 
   /** Longer than a replay of the feed, which would bring the node back. */
@@ -47,28 +53,42 @@ final class SharedNodes {
     documents.write(FORGET + UUID.randomUUID(), 1, JsonDocuments.text(json), RETENTION);
   }
 
+  void accept(List<Finding> findings, String by) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("by", by);
+    json.set("findings", FindingJson.write(findings));
+    documents.write(ACCEPT + UUID.randomUUID(), 1, JsonDocuments.text(json), RETENTION);
+  }
+
   /**
-   * Passes each new request to forget a node to the consumer.
+   * Passes each new request to the rules.
    *
    * @param known the keys of the requests seen so far; updated by this method
    */
-  void pollForgetRequests(
-      SharedDocuments.Listing listing,
-      long now,
-      Set<String> known,
-      Consumer<RuleEvaluator.ForgetRequest> to) {
-    List<Document> requests = JsonDocuments.withPrefix(FORGET, listing).toList();
-    for (Document each : requests) {
-      if (known.add(each.key())) {
+  void pollRequests(
+      SharedDocuments.Listing listing, long now, Set<String> known, RuleEvaluator to) {
+    for (Document each : listing.byKey().values()) {
+      boolean isAccept = each.key().startsWith(ACCEPT);
+      if ((isAccept || each.key().startsWith(FORGET)) && !known.contains(each.key())) {
         long at = now - each.ageMillis() * Times.MILLI;
-        documents.read(each, json -> request(json, at)).ifPresent(to);
+        documents
+            .read(each, json -> isAccept ? acceptAt(at, json) : forgetAt(at, json))
+            .ifPresent(it -> it.accept(to));
+        known.add(each.key());
       }
     }
     known.retainAll(listing.byKey().keySet());
   }
 
-  private static RuleEvaluator.ForgetRequest request(JsonNode json, long at) {
-    return new RuleEvaluator.ForgetRequest(
-        new MeshId(json.required("mesh").asText()), json.required("node").asText(), at);
+  private static Consumer<RuleEvaluator> forgetAt(long at, JsonNode json) {
+    MeshId mesh = new MeshId(json.required("mesh").asText());
+    String node = json.required("node").asText();
+    return rules -> rules.forget(mesh, node, at);
+  }
+
+  private static Consumer<RuleEvaluator> acceptAt(long at, JsonNode json) {
+    List<Finding> findings =
+        json.required("findings").valueStream().map(FindingJson::read).toList();
+    String by = json.required("by").asText();
+    return rules -> findings.forEach(each -> rules.accept(each.report().findingKey(), by, at));
   }
 }

@@ -10,11 +10,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may silence findings and forget nodes. Requests that get through lack a body, or an id. */
+/**
+ * Who may silence and accept findings, and forget nodes. Requests that get through lack a body, or
+ * an id.
+ */
 final class ControlAccessTest {
   private static final List<String> WRITES =
       List.of(
           "POST /api/meshspan/silences",
+          "POST /api/meshspan/accept",
           "POST /api/meshspan/forget",
           "DELETE /api/meshspan/silences/0");
   private static final String HOST = "Host: localhost:16686";
@@ -32,7 +36,7 @@ final class ControlAccessTest {
   void foreignOriginsAndHostsAreRefused() throws IOException {
     try (Backend backend = Backend.start(BackendConfig.onFreePorts())) {
       assertThat(statuses(backend, HOST, "Origin: http://localhost:16686"))
-          .containsExactly("400", "400", "404");
+          .containsExactly("400", "400", "400", "404");
       assertThat(statuses(backend, HOST, "Origin: http://localhost:3000")).containsOnly("403");
       assertThat(statuses(backend, HOST, "Sec-Fetch-Site: cross-site")).containsOnly("403");
       assertThat(statuses(backend, "Host: rebound.example")).containsOnly("403");
@@ -50,13 +54,13 @@ final class ControlAccessTest {
       assertThat(statuses(backend, HOST, JSON)).containsOnly("401");
       assertThat(statuses(backend, HOST, JSON, cookie + "0")).containsOnly("401");
       assertThat(statuses(backend, HOST, "Authorization: Bearer " + TokenAccess.TOKEN))
-          .containsExactly("400", "400", "404");
-      assertThat(statuses(backend, HOST, JSON, cookie)).containsExactly("400", "400", "404");
+          .containsExactly("400", "400", "400", "404");
+      assertThat(statuses(backend, HOST, JSON, cookie)).containsExactly("400", "400", "400", "404");
       assertThat(statuses(backend, HOST, JSON, cookie, "Sec-Fetch-Site: same-site"))
           .containsOnly("403");
       // What a form on another port of this host can send.
       assertThat(statuses(backend, HOST, "Content-Type: text/plain", cookie))
-          .startsWith("401", "401");
+          .startsWith("401", "401", "401");
       assertThat(RawClient.ask(backend.queryPort(), "POST /mcp", HOST, JSON, cookie))
           .startsWith("HTTP/1.1 401");
     }

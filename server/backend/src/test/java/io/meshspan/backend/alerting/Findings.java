@@ -124,6 +124,26 @@ public final class Findings {
     return end(f, false);
   }
 
+  /** The same finding, whose rule has seen nothing since a second after it began. */
+  public static Finding unverified(Finding f) {
+    return after(f, FindingState.Event.UNKNOWN, "");
+  }
+
+  public static Finding after(Finding f, FindingState.Event event, String by) {
+    FindingState state = f.state().after(event, f.report().since() + 1_000_000_000L, by);
+    return new Finding(f.id(), f.report(), f.foundAt(), state, f.incident(), f.cause(), List.of());
+  }
+
+  /** An open finding that a service sends nothing. */
+  public static Finding noData(long id, String service) {
+    FindingKey key = FindingKey.of(MeshId.DEFAULT, "no-data", new Subject.OfService(service));
+    String sentence = "No data from " + service + ".";
+    FindingReport report =
+        new FindingReport(key, false, "No data", SINCE, Confidence.LIKELY, sentence, List.of());
+    OptionalLong none = OptionalLong.empty();
+    return new Finding(id, report, SINCE + 1, FindingState.FIRING, id, none, List.of());
+  }
+
   public static Finding withdrawn(Finding f) {
     return end(f, true);
   }

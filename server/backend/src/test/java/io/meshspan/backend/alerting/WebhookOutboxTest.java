@@ -22,10 +22,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a webhook is told as findings change. */
 final class WebhookOutboxTest {
@@ -60,6 +63,62 @@ final class WebhookOutboxTest {
                     + post.path("text").asText().replaceAll("(?s)].*", "] ")
                     + String.join(",", post.path("alerts").findValuesAsText("subjects")))
         .toList();
+  }
+
+  private List<String> firstLines() {
+    return posts().stream().map(it -> it.path("text").asText().lines().toList().get(0)).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "HEALTHY, resolved, [Resolved] oslo has stall.",
+    "UNWATCHED, closed without data, [Closed without data] oslo has stall.",
+    "ACCEPTED, accepted, [Accepted] oslo has stall. Accepted by ada.",
+    "DISPROVED, withdrawn, [Withdrawn] oslo has stall."
+  })
+  void theLastPostSaysHowAnIncidentEnded(FindingState.Event event, String ended, String text) {
+    Finding stall = Findings.of(1, "stall", "oslo");
+    evaluate(stall);
+    evaluate(Findings.after(stall, event, "ada"));
+
+    List<JsonNode> posts = posts();
+    assertThat(posts.get(0).path("commonAnnotations").has("ended")).isFalse();
+    assertThat(posts.get(1).at("/commonAnnotations/ended").asText()).isEqualTo(ended);
+    assertThat(posts.get(1).path("text").asText().replace(" Only the symptom is known.", ""))
+        .startsWith(text);
+  }
+
+  @Test
+  void aConsequenceThatWasClosedWithoutDataIsNotResolvedWithItsCause() {
+    Finding stall = Findings.causedBy(Findings.of(2, "stall", "lima"), oslo);
+    evaluate(oslo, stall);
+    evaluate(Findings.ended(oslo), Findings.after(stall, FindingState.Event.UNWATCHED, ""));
+
+    assertThat(posts().get(1).path("alerts").findValuesAsText("ended"))
+        .containsExactly("resolved", "closed without data");
+  }
+
+  @Test
+  void aPostNamesTheServicesThatAlertAndNotTheSilencedRoot() {
+    Finding reports = Findings.noData(1, "reports");
+    Finding payments = Findings.causedBy(Findings.noData(2, "payments"), reports);
+    Finding search = Findings.causedBy(Findings.noData(3, "search"), reports);
+    Finding forgotten = Findings.after(payments, FindingState.Event.UNWATCHED, "");
+    silenced = Set.of(1L);
+
+    evaluate(reports, payments);
+    evaluate(reports, payments, search);
+    evaluate(reports, payments, search);
+    assertThat(firstLines())
+        .containsExactly(
+            "[Firing] No data from payments.",
+            "[Update] payments and search stopped together: No data from payments.");
+
+    evaluate(reports, forgotten, search);
+    evaluate(reports, forgotten, Findings.after(search, FindingState.Event.UNWATCHED, ""));
+    assertThat(firstLines())
+        .containsExactly(
+            "[Update] No data from search.", "[Closed without data] No data from search.");
   }
 
   @Test
@@ -208,9 +267,10 @@ final class WebhookOutboxTest {
       assertThat(posts.get(1).at(identity)).isEqualTo(posts.get(0).at(identity));
     }
     assertThat(posts.get(1).at("/alerts/0/annotations/summary").asText())
-        .isEqualTo("lima has pause.");
+        .endsWith("lima has pause.");
     assertThat(posts.get(1).path("text").asText())
-        .startsWith("[Update] lima has pause.\n")
+        .startsWith("[Update] ")
+        .contains("lima has pause.\n")
         .endsWith("/incident/2");
   }
 

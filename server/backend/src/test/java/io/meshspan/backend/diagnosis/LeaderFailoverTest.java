@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.Explanations;
 import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.summary.Verdict;
 import io.meshspan.query.ServerAddresses;
@@ -32,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two backends on one store, on simulated time, while backends and shards fail. */
 final class LeaderFailoverTest {
@@ -92,6 +95,33 @@ final class LeaderFailoverTest {
     run(3);
     assertThat(leaders()).containsExactly(second);
     assertThat(findings(first)).isEqualTo(findings(second));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void anAcceptanceReachesTheLeaderOrItsSuccessor(boolean isLeaderCutOff) {
+    outcomes.put("oslo", "failed");
+    run(20);
+    outcomes.clear();
+    run(100);
+    List<Finding> unverified =
+        second.source().findings().stream().filter(Finding::isAcceptable).toList();
+    assertThat(unverified).map(each -> each.report().kind()).containsExactly("stall");
+
+    if (isLeaderCutOff) {
+      unreachableForFirst.addAll(Set.of("a", "b"));
+    }
+    second.source().accept(unverified, "ada");
+    run(3);
+    unreachableForFirst.addAll(Set.of("a", "b"));
+    run(20);
+
+    assertThat(second.source().isLeader()).isTrue();
+    assertThat(second.source().findings())
+        .filteredOn(each -> each.report().kind().equals("stall"))
+        .map(each -> each.id() + " " + each.state().phase() + " " + each.state().acceptedBy())
+        .containsExactly(unverified.get(0).id() + " ACCEPTED ada");
   }
 
   @Test
@@ -165,10 +195,10 @@ final class LeaderFailoverTest {
     SharedDiagnosis next = start(Set.of());
     run(200);
 
-    assertThat(findings(next)).containsExactly("1 no-data mesh open");
+    assertThat(findings(next)).containsExactly("1 no-data baku open", "2 no-data oslo open");
     assertThat(next.source().forget(MeshId.DEFAULT, "mesh")).isTrue();
     run(4);
-    assertThat(findings(next)).containsExactly("1 no-data mesh over");
+    assertThat(findings(next)).containsExactly("1 no-data baku over", "2 no-data oslo over");
   }
 
   private SharedDiagnosis start(Set<String> unreachable) {

@@ -8,6 +8,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.meshspan.backend.alerting.AlertTarget;
 import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.backend.alerting.Explanations;
+import io.meshspan.backend.alerting.Findings;
+import io.meshspan.diagnosis.FindingsFile;
 import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
@@ -18,6 +20,7 @@ import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import java.io.IOException;
@@ -148,12 +151,14 @@ final class NoDataAlertsTest {
 
     List<String> later = List.copyOf(posts()).subList(before, posts.size());
     assertThat(later).noneMatch(each -> each.startsWith("[Resolved]"));
-    assertThat(later).anyMatch(each -> each.matches("(?s)\\[No data].*billing.*stays open.*"));
+    assertThat(later)
+        .anyMatch(
+            each -> each.matches("(?s)\\[No data].*billing.*Unverified since .*stays open.*"));
     assertThat(later)
         .filteredOn(each -> each.startsWith("[Firing]"))
         .singleElement()
         .asString()
-        .contains("No data from kafka-", "(3 nodes)", "pipeline");
+        .contains("kafka-1, kafka-2 and kafka-3 stopped together", "pipeline");
   }
 
   @ParameterizedTest
@@ -187,6 +192,29 @@ final class NoDataAlertsTest {
     assertThat(backend.forget(MeshId.DEFAULT, "cache")).isTrue();
     run(5);
     assertThat(posts()).last().asString().startsWith("[Closed without data]");
+  }
+
+  @Test
+  void anAcceptanceIsPostedAndSavesTheBaselinesAtOnce(@TempDir Path other) {
+    backend.close();
+    Finding stall = Findings.unverified(Findings.of(1, "stall", "oslo"));
+    new FindingsFile(other.resolve("findings.json")).write(List.of(stall), time.now());
+    start(other);
+    backend.onStored(
+        List.of(
+            Span.builder(new TraceId(2, 1), new SpanId(1), "GET /")
+                .kind(SpanKind.SERVER)
+                .times(time.now() - 1_000, time.now())
+                .resource(new Resource(List.of(Attribute.of("service.name", "shop"))))
+                .build()));
+    run(20);
+    assertThat(other.resolve("baselines.json")).doesNotExist();
+
+    backend.accept(List.of(stall), "ada");
+    time.advance(Duration.ofSeconds(1));
+
+    assertThat(other.resolve("baselines.json")).exists();
+    assertThat(posts()).last().asString().startsWith("[Accepted]").contains("by ada");
   }
 
   @Test

@@ -72,8 +72,8 @@ final class IncidentOwners {
   private List<Vitals> knownOwnersOf(FindingReport report) {
     MeshId mesh = report.mesh();
     List<Vitals> owners;
-    if (report.kind().equals(KindNames.NO_DATA)) {
-      // Its subject and its evidence name only one of the services that stopped together.
+    if (report.kind().equals(KindNames.NO_DATA) && report.subjects().contains(Subject.Whole.MESH)) {
+      // An older version stored one finding for all services that stopped together.
       owners = inMesh(mesh).filter(each -> each.presence() == Presence.SILENT).toList();
     } else {
       owners = report.subjects().stream().flatMap(each -> named(mesh, each)).toList();

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +37,10 @@ public final class Verdict {
   private static final String PROCESS_ONLY =
       "Only the process is observed. To see its work, trace its requests or add a profile.";
 
-  private static final Comparator<Item> WORST_FIRST =
+  private final Comparator<Item> worstFirst =
       Comparator.comparing(Item::isExcused)
           .thenComparing(Item::state)
+          .thenComparing(item -> item.alerts().stream().limit(1).anyMatch(this::isSilenced))
           .thenComparing(item -> item.reason().isEmpty())
           .thenComparing(item -> item.vitals().name())
           .thenComparing(item -> item.vitals().mesh());
@@ -67,8 +69,19 @@ public final class Verdict {
   private final Coverage coverage;
   private final long now;
   private final Optional<String> blindness;
+  private final Function<IncidentFields, Optional<String>> alertTitle;
 
   public Verdict(VitalsSnapshot snapshot, Coverage coverage, long now) {
+    this(snapshot, coverage, now, each -> Optional.of(each.title()));
+  }
+
+  /** The function names what alerts in an incident; empty if all of it is silenced. */
+  public Verdict(
+      VitalsSnapshot snapshot,
+      Coverage coverage,
+      long now,
+      Function<IncidentFields, Optional<String>> alertTitle) {
+    this.alertTitle = alertTitle;
     this.snapshot = snapshot;
     this.coverage = coverage;
     this.now = now;
@@ -105,7 +118,9 @@ public final class Verdict {
     List<IncidentFields> alerts =
         open.stream()
             .filter(each -> each.incident().openAlerts().findAny().isPresent())
-            .sorted(Comparator.comparing(IncidentFields::severity).reversed())
+            .sorted(
+                Comparator.comparing(this::isSilenced)
+                    .thenComparing(IncidentFields::severity, Comparator.reverseOrder()))
             .toList();
     List<Vitals> shown =
         snapshot.all().stream()
@@ -113,7 +128,7 @@ public final class Verdict {
             .toList();
     IncidentOwners owners = new IncidentOwners(shown, alerts);
     List<Item> items =
-        shown.stream().map(each -> evaluate(each, owners.of(each))).sorted(WORST_FIRST).toList();
+        shown.stream().map(each -> evaluate(each, owners.of(each))).sorted(worstFirst).toList();
 
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("at", FindingJson.time(now));
     writeOverall(items, owners.withoutOwner(), json);
@@ -141,13 +156,14 @@ public final class Verdict {
         .or(
             () ->
                 alerts.stream()
-                    .map(each -> each.title().replace(vitals.mesh().qualify(""), ""))
+                    .map(each -> titleOf(each).replace(vitals.mesh().qualify(""), ""))
                     .findFirst()
                     .or(() -> problem(vitals, Figure.Level.ABNORMAL))
                     .map(reason -> new Item(vitals, State.DEGRADED, reason, alerts)))
         .or(
             () ->
                 problem(vitals, Figure.Level.INCOMPLETE)
+                    .or(() -> blockedByOutage(vitals))
                     .map(reason -> new Item(vitals, State.NO_DATA, reason, alerts)))
         .orElseGet(
             () ->
@@ -155,6 +171,28 @@ public final class Verdict {
                 coverage.count(Reason.INTERRUPTED) > 0
                     ? new Item(vitals, State.NO_DATA, "Waiting for delayed spans", alerts)
                     : new Item(vitals, State.OK, vitals.processOnly() ? PROCESS_ONLY : "", alerts));
+  }
+
+  private boolean isSilenced(IncidentFields incident) {
+    return alertTitle.apply(incident).isEmpty();
+  }
+
+  private String titleOf(IncidentFields incident) {
+    return alertTitle.apply(incident).orElse(incident.title());
+  }
+
+  /** A client's requests to a dead cluster send no spans until they time out, after minutes. */
+  private Optional<String> blockedByOutage(Vitals service) {
+    if (service.figures().stream()
+        .noneMatch(it -> it.name() == Figure.Name.REQUEST_RATE && it.value().orElse(1) == 0)) {
+      return Optional.empty();
+    }
+    return snapshot.all().stream()
+        .filter(it -> it.isCluster() && it.mesh().equals(service.mesh()))
+        .filter(
+            it -> it.presence() == Presence.SILENT || problem(it, Figure.Level.OUTAGE).isPresent())
+        .map(it -> "No requests during the outage of " + it.name())
+        .findFirst();
   }
 
   private static Optional<String> problem(Vitals vitals, Figure.Level level) {
@@ -184,7 +222,7 @@ public final class Verdict {
       reason = blindness.get();
     } else if (!withoutOwner.isEmpty() && state.compareTo(State.DEGRADED) > 0) {
       state = State.DEGRADED;
-      reason = withoutOwner.get(0).title();
+      reason = titleOf(withoutOwner.get(0));
     } else if (state == State.OK) {
       List<String> unseen =
           items.stream()

@@ -1,6 +1,8 @@
 package io.meshspan.backend.api.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.access.Authorizer;
 import io.meshspan.backend.api.endpoint.ApiRequest;
@@ -8,15 +10,21 @@ import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.JsonParameter;
+import io.meshspan.backend.changes.ChangeReports;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.conventions.yaml.DurationText;
 import io.meshspan.diagnosis.FindingSource;
+import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingJson;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.diagnosis.summary.SummaryJson;
+import io.meshspan.diagnosis.vitals.Vitals;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.store.node.MeshId;
 import java.time.Clock;
@@ -24,17 +32,22 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The routes with which an operator silences findings and forgets members. */
+/** The routes with which an operator silences and accepts findings, and forgets members. */
 final class ControlApi {
   private static final List<String> SILENCE_FIELDS =
       List.of("kind", "subject", "mesh", "until", "for", "comment");
   private static final List<String> FORGET_FIELDS = List.of("node", "mesh");
+  private static final List<String> ACCEPT_FIELDS = List.of("incident", "by", "defaultBy");
 
   private final FindingSource diagnosis;
   private final Silences silences;
@@ -62,6 +75,7 @@ final class ControlApi {
                   default -> PlainText.methodNotAllowed("GET, HEAD, POST", "Method Not Allowed");
                 })
         .service("/api/meshspan/silences/{id}", Endpoint.delete(PlainText::of, this::removeSilence))
+        .service("/api/meshspan/accept", Endpoint.post(PlainText::of, this::accept))
         .service("/api/meshspan/forget", Endpoint.post(PlainText::of, this::forget));
   }
 
@@ -86,11 +100,32 @@ final class ControlApi {
     Instant until = end(fields.get("until"), fields.get("for"));
     try {
       FindingMatcher matcher = new FindingMatcher(kind, fields.get("subject"), mesh);
-      return FindingsApi.body(
-          StoredJson.write(silences.add(matcher, until, fields.get("comment"), user)));
+      ObjectNode json = StoredJson.write(silences.add(matcher, until, fields.get("comment"), user));
+      // Not refused, since its node may start later.
+      if (!matcher.subject().isEmpty() && !isKnown(matcher.subject(), mesh)) {
+        json.put(
+            "warning",
+            "No node, service or finding matches \""
+                + matcher.subject()
+                + "\" now. Check the name.");
+      }
+      return FindingsApi.body(json);
     } catch (IllegalArgumentException e) {
       throw new InvalidParameterException(e.getMessage());
     }
+  }
+
+  /** Whether a subject, or else both ends of a link, match something that is watched. */
+  private boolean isKnown(String subject, String mesh) {
+    List<FindingKey> keys = new ArrayList<>();
+    diagnosis.findings().forEach(each -> keys.add(each.report().findingKey()));
+    for (Vitals each : diagnosis.vitals().all()) {
+      Stream.concat(each.services().stream(), each.nodes().stream())
+          .forEach(it -> keys.add(FindingKey.of(each.mesh(), "", new Subject.OfNode(it, false))));
+    }
+    Predicate<String> isMatched =
+        name -> !name.isEmpty() && keys.stream().anyMatch(new FindingMatcher("", name, mesh)::test);
+    return isMatched.test(subject) || Stream.of(subject.split("--", 2)).allMatch(isMatched);
   }
 
   private Instant end(String until, String duration) {
@@ -124,6 +159,52 @@ final class ControlApi {
                     () ->
                         new NotFoundException(
                             "there is no silence " + id + "; it may have ended"))));
+  }
+
+  private ResponseBody accept(ApiRequest request) {
+    Map<String, String> fields = fields(request, ACCEPT_FIELDS);
+    if (!fields.get("incident").matches("\\d{1,18}")) {
+      throw new InvalidParameterException("specify the incident by its number, such as 7");
+    }
+    String by = operator(fields, Authorizer.userOf(request.context()));
+    Incident incident =
+        ChangeReports.find(
+            Long.parseLong(fields.get("incident")), diagnosis.findingsAndWithdrawn());
+    List<Finding> accepted = incident.acceptable();
+    if (accepted.isEmpty()) {
+      throw new InvalidParameterException(
+          "incident %d cannot be accepted: %s"
+              .formatted(
+                  incident.id(),
+                  incident.until().isPresent()
+                      ? "it is already closed (" + incident.state().label() + ")"
+                      : "it has no baseline, and its rule still sees the fault; silence it, or forget a node that was removed"));
+    }
+    diagnosis.accept(accepted, by);
+    ObjectNode json =
+        JsonNodeFactory.instance.objectNode().put("incident", incident.id()).put("acceptedBy", by);
+    json.set("accepted", FindingJson.write(accepted));
+    json.set(
+        "stillOpen",
+        FindingJson.write(
+            incident.findings().stream()
+                .filter(it -> it.isOpen() && !it.isAcceptable() && !it.report().isHint())
+                .toList()));
+    return FindingsApi.body(json);
+  }
+
+  /** A user who has signed in may act for somebody else, but is always named. */
+  private static String operator(Map<String, String> fields, Optional<String> user) {
+    String by = fields.get("by");
+    if (by.isEmpty() && user.isPresent()) {
+      return user.get();
+    }
+    String name = by.isEmpty() ? fields.get("defaultBy") : by;
+    if (!name.matches("\\P{Cntrl}{1,100}")) {
+      throw new InvalidParameterException(
+          "specify who accepts it in \"by\": one line of at most 100 characters");
+    }
+    return name + user.filter(it -> !it.equals(name)).map(it -> " (via " + it + ")").orElse("");
   }
 
   private ResponseBody forget(ApiRequest request) {
@@ -192,7 +273,7 @@ final class ControlApi {
             throw new InvalidParameterException(
                 "there is no field \"" + name + "\"; the fields are " + known);
           }
-          if (!value.isTextual() && !value.isNull()) {
+          if (!value.isTextual() && !value.isNull() && !name.equals("incident")) {
             throw new InvalidParameterException(name + " must be a string");
           }
           fields.put(name, value.asText("").strip());

@@ -8,6 +8,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.backend.changes.ChangeReports;
 import io.meshspan.backend.changes.Suggestions;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.backend.task.Scheduler;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,10 +94,17 @@ public final class FindingsApi implements AutoCloseable {
                     each.report().since() <= end && each.until().orElse(Long.MAX_VALUE) >= start)
             .map(Finding::incident)
             .collect(Collectors.toSet());
+    OptionalLong id = request.parameters().integer("incident");
+    List<Finding> shown =
+        id.isEmpty()
+            ? all.stream().filter(each -> incidents.contains(each.incident())).toList()
+            : ChangeReports.lookUp(id.getAsLong(), diagnosis.findingsAndWithdrawn())
+                .map(Incident::findings)
+                .orElse(List.of());
     ObjectNode json =
         new SummaryJson(all, diagnosis.coverage(), diagnosis.vitals())
             .write(
-                all.stream().filter(each -> incidents.contains(each.incident())).toList(),
+                shown,
                 silences.silencedBy(all),
                 settings.current().rules(),
                 request.parameters().text("mesh"));
@@ -127,7 +136,8 @@ public final class FindingsApi implements AutoCloseable {
             .map(describer::describe)
             .toList();
     return body(
-        new Verdict(diagnosis.vitals(), diagnosis.coverage(), scheduler.now())
+        new Verdict(
+                diagnosis.vitals(), diagnosis.coverage(), scheduler.now(), describer::alertTitle)
             .write(open, request.parameters().text("mesh").map(summaryOf(diagnosis)::meshOf)));
   }
 

@@ -58,6 +58,7 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
     PROCESS,
     EVIDENCE,
     BEGAN,
+    UNVERIFIED,
     ENDED
   }
 
@@ -123,12 +124,22 @@ public record IncidentTimeline(long incident, String title, List<Entry> entries,
         new Entry(beganAt, Type.BEGAN, mesh, nodes, report.title(), report.sentence(), trace);
     into.put(began, began);
     long until = finding.until().orElse(0);
-    if (until - report.since() >= Times.SECOND) {
-      String outcome = finding.noDataSince().isPresent() ? "Closed without data" : "Resolved";
-      String sentence = outcome + " after " + Times.text(until - report.since()) + ".";
-      Entry ended =
-          new Entry(until, Type.ENDED, mesh, nodes, report.title(), sentence, Optional.empty());
-      into.put(ended, ended);
+    String after = " after " + Times.text(Math.max(0, until - report.since())) + ".";
+    String outcome =
+        switch (finding.state().phase()) {
+          case FIRING -> "";
+          case UNVERIFIED -> "Unverified since this time: nothing shows the fault or its end.";
+          case RESOLVED -> until - report.since() >= Times.SECOND ? "Resolved" + after : "";
+          case CLOSED_WITHOUT_DATA -> "Closed without data" + after;
+          case ACCEPTED -> "Accepted by " + finding.state().acceptedBy() + after;
+          case WITHDRAWN ->
+              "Withdrawn: late spans disproved it, or more urgent findings displaced it.";
+        };
+    if (!outcome.isEmpty()) {
+      long at = Math.max(beganAt, finding.until().orElse(finding.noDataSince().orElse(0)));
+      Type type = finding.isOpen() ? Type.UNVERIFIED : Type.ENDED;
+      Entry last = new Entry(at, type, mesh, nodes, report.title(), outcome, Optional.empty());
+      into.put(last, last);
     }
     for (Change each : finding.changes()) {
       List<String> changed = nodes.stream().filter(each.subject()::equals).toList();

@@ -28,7 +28,8 @@ public record TimelineApi(FindingSource diagnosis, QueryService queries, Clock c
                         "param 'incident' is required; take its number from /api/meshspan/findings"));
     String format = parameters.choice("format", "json", "markdown");
     IncidentTimeline timeline =
-        IncidentTimeline.of(id, diagnosis.findings(), queries.askedBy(request), clock.instant());
+        IncidentTimeline.of(
+            id, diagnosis.findingsAndWithdrawn(), queries.askedBy(request), clock.instant());
     return format.equals("json")
         ? FindingsApi.body(timeline.toJson())
         : ResponseBody.text(timeline.toMarkdown());

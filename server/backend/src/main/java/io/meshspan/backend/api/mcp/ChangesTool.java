@@ -32,12 +32,15 @@ record ChangesTool(FindingSource live, SettingsSource settings) {
         ChangeReports.of(
             call.queries(), live, settings, ChronoUnit.NANOS.between(Instant.EPOCH, call.now()));
     Optional<String> service = call.text("service").map(String::strip);
+    boolean isOfIncident = call.arguments().hasNonNull("incident");
+    long number = call.arguments().path("incident").asLong();
     ChangeReport report =
-        (call.arguments().hasNonNull("incident")
-                ? reports.ofIncident(call.arguments().path("incident").asLong(), service)
+        (isOfIncident
+                ? reports.ofIncident(number, service)
                 : reports.ofRange(call.range(), MeshArgument.queries(call).mesh(), service))
             .report();
-    report.text(ZoneOffset.UTC).lines().forEach(line -> answer.line("%s", line));
+    String text = (isOfIncident ? reports.noteOn(number) : "") + report.text(ZoneOffset.UTC);
+    text.lines().forEach(line -> answer.line("%s", line));
     List<String> traces =
         report.changes().stream()
             .flatMap(each -> each.trace().map(id -> each.number() + " " + id.hex()).stream())

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -147,7 +148,11 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
 
   private void write(IncidentFields fields) {
     Incident incident = fields.incident();
-    answer.line("%s %s (%s)", fields.severity().name(), fields.title(), incident.state().label());
+    String state =
+        incident.state() == Incident.State.ACCEPTED
+            ? "accepted by " + incident.acceptedBy().orElseThrow()
+            : incident.state().label() + unverified(incident.unverifiedSince());
+    answer.line("%s %s (%s)", fields.severity().name(), fields.title(), state);
     answer.line("    incident: %d", incident.id());
     writeIfKnown("root cause", fields.rootCause());
     writeIfKnown("impact", fields.impact());
@@ -155,6 +160,10 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
     writeIfKnown("command", fields.command());
     writeIfKnown("runbook", fields.runbook());
     incident.evidence().forEach(each -> writeIfKnown("evidence", each.sentence()));
+  }
+
+  private static String unverified(OptionalLong since) {
+    return since.isPresent() ? "; unverified since " + ToolResult.time(since.getAsLong()) : "";
   }
 
   private static boolean isShown(Note note, IncidentFields fields) {
@@ -180,9 +189,11 @@ record FindingsText(TimeRange range, Optional<MeshId> mesh, ToolResult answer) {
         String.join(",", report.subjectTexts()),
         report.confidence().text(),
         isSilenced ? "; silenced by an operator" : "",
-        finding.noDataSince().isPresent()
-            ? "; no data since " + ToolResult.time(finding.noDataSince().getAsLong())
-            : "",
+        switch (finding.state().phase()) {
+          case ACCEPTED -> "; accepted by " + finding.state().acceptedBy();
+          case CLOSED_WITHOUT_DATA -> "; closed without data";
+          default -> unverified(finding.noDataSince());
+        },
         ToolResult.time(report.since()),
         finding.isOpen()
             ? "and still open"

@@ -139,7 +139,7 @@ final class MeshTools {
   private void timeline(ToolRequest call, ToolResult answer) {
     long id = call.arguments().path("incident").asLong();
     IncidentTimeline timeline =
-        IncidentTimeline.of(id, live.findings(), call.queries(), call.now());
+        IncidentTimeline.of(id, live.findingsAndWithdrawn(), call.queries(), call.now());
     answer.line("Incident %d: %s", timeline.incident(), timeline.title());
     timeline
         .entries()

@@ -42,18 +42,24 @@ public record ChangesApi(
     QueryParameters parameters = request.parameters();
     String format = parameters.choice("format", "json", "text", "prompt");
     ZoneId zone = zoneOf(parameters.text("timeZone").orElse("UTC"));
-    Changes changes = read(parameters, queries.askedBy(request));
+    Instant now = clock.instant();
+    ChangeReports reports =
+        ChangeReports.of(
+            queries.askedBy(request),
+            diagnosis,
+            settings,
+            ChronoUnit.NANOS.between(Instant.EPOCH, now));
+    Changes changes = read(parameters, reports, now);
+    OptionalLong incident = parameters.integer("incident");
+    String note = incident.isPresent() ? reports.noteOn(incident.getAsLong()) : "";
     return switch (format) {
       case "json" -> MeshspanResponse.of(request, json -> ViewJson.write(changes, json));
-      case "text" -> ResponseBody.text(changes.report().text(zone));
+      case "text" -> ResponseBody.text(note + changes.report().text(zone));
       default -> ResponseBody.text(changes.prompt());
     };
   }
 
-  private Changes read(QueryParameters parameters, QueryService own) {
-    Instant now = clock.instant();
-    ChangeReports reports =
-        ChangeReports.of(own, diagnosis, settings, ChronoUnit.NANOS.between(Instant.EPOCH, now));
+  private Changes read(QueryParameters parameters, ChangeReports reports, Instant now) {
     Optional<String> service = parameters.text("service");
     OptionalLong incident = parameters.integer("incident");
     if (incident.isEmpty()) {

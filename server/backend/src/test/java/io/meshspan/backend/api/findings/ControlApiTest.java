@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @Tag("slow")
@@ -90,6 +92,92 @@ final class ControlApiTest {
       assertThat(call(backend, "DELETE", "silences/" + id, "")).startsWith("404");
       assertThat(metrics(backend))
           .contains("meshspan_findings{confidence=\"certain\",kind=\"stall\"} 2");
+    }
+  }
+
+  private static BackendConfig storing(Path data, Finding... findings) {
+    new FindingsFile(data.resolve("findings.json")).write(List.of(findings), findings[0].foundAt());
+    return BackendConfig.onFreePorts().withData(data);
+  }
+
+  @Test
+  void anAcceptedIncidentSaysByWhomAlsoAfterARestart(@TempDir Path data) throws Exception {
+    BackendConfig config =
+        storing(
+            data,
+            Findings.unverified(Findings.of(1, "stall", "oslo")),
+            Findings.of(2, "stall", "lima"));
+    try (Backend backend = Backend.start(config)) {
+      assertThat(get(backend, "findings").path("incidents").findValues("acceptable"))
+          .hasToString("[[1], []]");
+      assertThat(get(backend, "verdict").at("/incidents/0/noDataSince").asText())
+          .isEqualTo("2020-09-13T12:26:41Z");
+      assertThat(call(backend, "GET", "timeline?incident=1", "")).contains("Unverified since");
+      assertThat(call(backend, "POST", "accept", "{'incident': 1}")).startsWith("400 specify who");
+      assertThat(call(backend, "POST", "accept", "{'incident': 1, 'by': 'a\\nb'}"))
+          .startsWith("400 specify who");
+      assertThat(call(backend, "POST", "accept", "{'incident': 9, 'by': 'ada'}")).startsWith("404");
+      assertThat(call(backend, "POST", "accept", "{'incident': 2, 'by': 'ada'}"))
+          .startsWith("400")
+          .contains("its rule still sees the fault");
+
+      assertThat(
+              call(backend, "POST", "accept", "{'incident': 1, 'by': 'ada', 'defaultBy': 'root'}"))
+          .startsWith("200");
+
+      assertThat(call(backend, "POST", "accept", "{'incident': 1, 'by': 'bob'}"))
+          .contains("already closed (accepted)");
+    }
+    try (Backend backend = Backend.start(config)) {
+      JsonNode incident = get(backend, "findings").at("/incidents/0");
+      assertThat(incident.path("state").asText()).isEqualTo("accepted");
+      assertThat(incident.path("acceptedBy").asText()).isEqualTo("ada");
+      assertThat(call(backend, "GET", "timeline?incident=1", ""))
+          .contains("Accepted by ada")
+          .doesNotContain("Resolved");
+    }
+  }
+
+  @Test
+  void linksOfWithdrawnAndMergedIncidentsOutlastRestartsAndNoIdIsReused(@TempDir Path data)
+      throws Exception {
+    Finding root = Findings.ended(Findings.of(1, "stall", "pune"));
+    Finding merged = Findings.ended(Findings.causedBy(Findings.of(2, "stall", "lima"), root));
+    BackendConfig config =
+        storing(data, root, merged, Findings.withdrawn(Findings.silent(3, "baku")));
+    Backend.start(config).close();
+
+    try (Backend backend = Backend.start(config)) {
+      assertThat(get(backend, "findings?incident=2").at("/incidents/0/id").asInt()).isEqualTo(1);
+      assertThat(get(backend, "findings?incident=3").at("/incidents/0/state").asText())
+          .isEqualTo("withdrawn");
+      assertThat(call(backend, "GET", "changes?incident=2&format=text", ""))
+          .startsWith("200 Incident 2 is part of incident 1.");
+      assertThat(call(backend, "GET", "changes?incident=3&format=text", ""))
+          .startsWith("200 Incident 3 was withdrawn. It had said: baku is mute.");
+      assertThat(call(backend, "GET", "timeline?incident=3", "")).contains("Withdrawn", "is mute");
+
+      FailedCycle.send(backend, "oslo", "eu", Instant.now());
+      await().until(() -> get(backend, "findings").path("findings").size() == 3);
+      assertThat(get(backend, "findings").path("incidents").findValuesAsText("id"))
+          .containsExactly("1", "4");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theStatusNamesWhatAlertsAndNotWhatIsSilenced(boolean isOneIncident, @TempDir Path data)
+      throws Exception {
+    Finding oslo = Findings.of(1, "stall", "oslo");
+    Finding lima = Findings.of(2, "stall", "lima");
+    try (Backend backend =
+        Backend.start(storing(data, oslo, isOneIncident ? Findings.causedBy(lima, oslo) : lima))) {
+      assertThat(call(backend, "POST", "silences", "{'subject': 'oslo', 'for': '1d'}"))
+          .doesNotContain("warning");
+      assertThat(call(backend, "POST", "silences", "{'subject': 'lmia', 'for': '1d'}"))
+          .contains("No node, service or finding matches");
+
+      assertThat(get(backend, "verdict").path("reason").asText()).endsWith("lima");
     }
   }
 

@@ -17,6 +17,7 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class IncidentTimelineTest {
