@@ -11,6 +11,7 @@ import io.meshspan.cli.common.ProgramName;
 import io.meshspan.cli.config.ConfigCommand;
 import io.meshspan.cli.family.GenerateCommand;
 import io.meshspan.cli.family.LintCommand;
+import io.meshspan.cli.findings.AcceptCommand;
 import io.meshspan.cli.findings.ChangesCommand;
 import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.findings.ForgetCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       FindingsCommand.class,
       ChangesCommand.class,
       SilenceCommand.class,
+      AcceptCommand.class,
       ForgetCommand.class,
       McpCommand.class,
       CheckCommand.class,

@@ -105,6 +105,10 @@ public final class DiagnosisClient {
     return read(post("forget", member), "node", "forget nodes");
   }
 
+  JsonNode accept(ObjectNode request) {
+    return read(post("accept", request), "acceptedBy", "accept incidents, or is an older version");
+  }
+
   private HttpResponse<InputStream> post(String route, JsonNode body) {
     return backend.post(API + route, "application/json", body.toString().getBytes(UTF_8));
   }
@@ -131,9 +135,9 @@ public final class DiagnosisClient {
         }
       } else if (USER_ERRORS.contains(response.statusCode())) {
         String message = new String(body.readNBytes(MAX_MESSAGE_BYTES), UTF_8).strip();
-        // Any server has a 404; ours for a silence or node names it.
+        // Any server has a 404; ours for a silence, incident or node names it.
         if (response.statusCode() != 404
-            || message.matches("there is no silence .*|.* knows no node .*")) {
+            || message.matches("(?i)there is no (silence|incident) .*|.* knows no node .*")) {
           throw new UserErrorException(Printable.line(message));
         }
       }

@@ -276,18 +276,35 @@ public final class FindingText {
         + " s";
   }
 
+  /** For example {@code Node crashed: oslo}. */
+  static String label(JsonNode finding) {
+    List<String> subjects = finding.path("subjects").valueStream().map(JsonNode::asText).toList();
+    return Printable.line(finding.path("title").asText() + ": " + String.join(", ", subjects));
+  }
+
+  /**
+   * The state of an open incident, from its fields. An older backend has no {@code noDataSince}.
+   */
+  static String openSince(JsonNode state, JsonNode since, JsonNode noDataSince, Clock clock) {
+    return "open since "
+        + time(since, clock)
+        + (state.asText().equals("open") ? "" : ", unverified")
+        + (noDataSince.isTextual() ? " since " + time(noDataSince, clock) : "");
+  }
+
   String headline(JsonNode finding) {
     String state = "open";
     if (finding.path("withdrawn").asBoolean()) {
       state = "withdrawn";
     } else if (finding.hasNonNull("until")) {
-      state = "resolved after " + length(finding.path("since"), finding.path("until"));
+      String end = finding.has("noDataSince") ? "closed without data" : "resolved";
+      state =
+          (finding.has("acceptedBy") ? "accepted by " + finding.get("acceptedBy").asText() : end)
+              + " after "
+              + length(finding.path("since"), finding.path("until"));
     }
     if (finding.has("noDataSince")) {
-      state =
-          (finding.hasNonNull("until") ? "closed" : state)
-              + ", no data since "
-              + time(finding.path("noDataSince"), clock);
+      state += ", unverified since " + time(finding.path("noDataSince"), clock);
     }
     String title = finding.path("title").asText();
     String mesh = finding.path("mesh").asText();

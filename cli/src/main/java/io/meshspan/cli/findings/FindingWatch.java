@@ -154,6 +154,7 @@ public final class FindingWatch {
         object
             .deepCopy()
             .retain("kind", "confidence", "until", "incident", "cause", "withdrawn", "silencedBy")
+            .put("unverified", finding.has("noDataSince"))
             .put("culprit", culpritOf(finding))
             .put(
                 "evidence",

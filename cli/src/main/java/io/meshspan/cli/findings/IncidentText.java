@@ -96,6 +96,12 @@ final class IncidentText {
           "changes --incident " + text("incident") + (link.isEmpty() ? " FILE..." : "");
       row("Changes", List.of("$ " + ProgramName.commandLine(command)));
     }
+    if (!root.path("acceptable").isEmpty()) {
+      row(
+          "Accept",
+          link.map(any -> "$ " + ProgramName.commandLine("accept " + text("incident"))).stream()
+              .toList());
+    }
     row("Link", link.stream().toList());
   }
 
@@ -121,11 +127,16 @@ final class IncidentText {
   private String state() {
     String since = FindingText.time(root.path("incidentSince"), clock);
     if (!root.hasNonNull("incidentUntil")) {
-      return (text("state").equals("open") ? "" : "no data, ") + "open since " + since;
+      return FindingText.openSince(
+          root.path("state"), root.path("incidentSince"), root.path("incidentNoDataSince"), clock);
     }
     return "%s after %s, began %s"
         .formatted(
-            text("state").equals("resolved") ? "resolved" : "no data, closed",
+            switch (text("state")) {
+              case "no data" -> "closed without data";
+              case "accepted" -> "accepted by " + text("incidentAcceptedBy");
+              default -> text("state");
+            },
             FindingText.length(root.path("incidentSince"), root.path("incidentUntil")),
             since);
   }

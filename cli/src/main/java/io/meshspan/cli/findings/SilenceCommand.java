@@ -41,6 +41,8 @@ import picocli.CommandLine.Spec;
       "  meshspan silence remove 5f0c2a91"
     })
 public final class SilenceCommand {
+  private static final int MAX_ALERTING = 5;
+
   SilenceCommand() {}
 
   /** For example {@code 5f0c2a91 subject node-3, until 14:05:00: new disk}. */
@@ -128,7 +130,11 @@ public final class SilenceCommand {
                 "It applies to all of %s, which %s is part of."
                     .formatted(added.path("mesh").asText(), mesh)));
       }
-      // Shows a mistyped subject, which cannot be refused: its node may start later.
+      if (added.has("warning")) {
+        spec.commandLine()
+            .getErr()
+            .println(Printable.line("Warning: " + added.get("warning").asText()));
+      }
       List<JsonNode> open =
           client
               .findings(Optional.empty())
@@ -139,6 +145,11 @@ public final class SilenceCommand {
       if (!open.isEmpty()) {
         long silenced = open.stream().filter(each -> each.has("silencedBy")).count();
         print(spec, "Open findings that are silenced: " + silenced + " of " + open.size() + ".");
+        open.stream()
+            .filter(
+                it -> !it.has("silencedBy") && !it.path("confidence").asText().equals("possible"))
+            .limit(MAX_ALERTING)
+            .forEach(each -> print(spec, "Still alerts: " + FindingText.label(each)));
       }
     }
   }

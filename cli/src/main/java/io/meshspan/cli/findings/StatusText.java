@@ -59,12 +59,12 @@ record StatusText(JsonNode verdict, Clock clock, URI page) {
         lines.add("");
       }
       lines.add(
-          "%-10s%s  (%sopen since %s)  %s"
+          "%-10s%s  (%s)  %s"
               .formatted(
                   upper(each, "severity"),
                   each.path("title").asText(),
-                  each.path("state").asText().equals("open") ? "" : "no data, ",
-                  FindingText.time(each.path("since"), clock),
+                  FindingText.openSince(
+                      each.path("state"), each.path("since"), each.path("noDataSince"), clock),
                   IncidentText.link(page, each.path("id"))));
     }
     return lines;

@@ -1,2 +1,2 @@
-/** The commands of the diagnosis: {@code findings}, {@code silence} and {@code forget}. */
+/** The commands of the diagnosis, such as {@code findings}, {@code silence} and {@code accept}. */
 package io.meshspan.cli.findings;

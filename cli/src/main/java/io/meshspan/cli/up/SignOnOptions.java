@@ -85,7 +85,7 @@ final class SignOnOptions {
   @Option(
       names = "--sso-full-group",
       paramLabel = "GROUP",
-      description = "A group that may also silence, forget and archive. Repeatable.")
+      description = "A group that may also silence, accept, forget and archive. Repeatable.")
   private Set<String> fullGroups = Set.of();
 
   @Option(

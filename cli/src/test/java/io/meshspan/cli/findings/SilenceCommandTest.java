@@ -11,12 +11,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's commands against a backend. */
 final class SilenceCommandTest {
@@ -71,9 +74,40 @@ final class SilenceCommandTest {
           .contains("there is no kind \"crash\"; the kinds are ");
       assertThat(run(backend, "silence", "add", "--kind=cut").exitCode()).isEqualTo(2);
 
+      CommandOutput mistyped = run(backend, "silence", "add", "--subject=olso", "--for=1h");
+      assertThat(mistyped.err()).contains("Warning: No node, service or finding matches \"olso\"");
+      assertThat(mistyped.out()).contains("Still alerts: Autonomic loop failing: oslo");
+
+      assertThat(run(backend, "accept", "1").err()).contains("its rule still sees the fault");
       assertThat(run(backend, "forget", "lima").err()).contains("knows no node \"lima\"");
       assertThat(run(backend, "forget", "oslo").out()).startsWith("Forgot oslo");
       assertThat(run(backend, "findings").out()).contains("Watching 0 nodes.");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void acceptsAnUnverifiedIncidentAsTheUserOfTheShell(@TempDir Path data) throws IOException {
+    Files.writeString(
+        data.resolve("findings.json"),
+        """
+        {"version": 1, "savedAt": "%s", "findings": [{"id": 1, "incident": 1, "kind": "stall",
+          "subjects": ["oslo"], "confidence": "certain", "sentence": "oslo fails.",
+          "since": "%<s", "foundAt": "%<s", "noDataSince": "%<s"}]}
+        """
+            .formatted(Instant.now()));
+    String user = System.getProperty("user.name");
+    try (Backend backend = Backend.start(BackendConfig.onFreePorts().withData(data))) {
+      assertThat(run(backend, "findings").out()).contains(", unverified since ", " accept 1");
+      assertThat(run(backend, "status").out()).contains(", unverified since ");
+      assertThat(run(backend, "accept", "11").err()).contains("There is no incident 11");
+      assertThat(run(backend, "accept", "oslo").err()).contains("by its number");
+
+      assertThat(run(backend, "accept", "1").out()).startsWith("Accepted by " + user);
+
+      assertThat(run(backend, "findings", "--verbose").out())
+          .contains("(accepted by " + user + " after ")
+          .doesNotContain("resolved");
     }
   }
 
