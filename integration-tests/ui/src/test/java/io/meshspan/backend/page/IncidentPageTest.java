@@ -169,6 +169,19 @@ class IncidentPageTest {
   }
 
   @Test
+  void aMistypedSilenceGetsAWarningAndThePageSaysWhatStillAlerts() {
+    person.opens("/incident/" + StoredFindings.MISSING);
+    person.clicks("button.silence");
+    person.types("input[name=subject]", "bren");
+
+    person.sees("No node, service or finding matches");
+    person.sees("Still alerting: Silent: bern");
+    person.presses("d");
+    person.clicks(".silences button");
+    person.sees("The silence is removed.");
+  }
+
+  @Test
   void refusalsAreShownInWords() {
     person.opens("/incidents?live=off");
     person.sees("Slow Raft log writes: riga");
@@ -195,6 +208,13 @@ class IncidentPageTest {
     person.sees(" Since ");
 
     person.clicks("button.forget");
+    person.sees("although nothing has recovered: Silent: bern");
+    person.clicks("dialog button[type=button]");
+    person.seesNoMore("Forget bern?");
+    person.sees(" Since ");
+
+    person.clicks("button.forget");
+    person.clicks("dialog button[type=submit]");
 
     person.sees("bern is forgotten.");
     person.seesNoMore(" Since ");

@@ -65,6 +65,25 @@ class NoDataPageTest {
   }
 
   @Test
+  void anUnverifiedIncidentCanBeAccepted(@TempDir Path data) {
+    writeSilentCluster(data);
+    try (PageUnderTest page = PageUnderTest.on(BackendConfig.onFreePorts().withData(data))) {
+      Person person = new Person(page::url, chromium);
+      person.opens("/incident/1");
+      person.sees("; unverified since ");
+
+      person.clicks("button.accept");
+      person.sees("stop alerting: Autonomic loop failing: oslo");
+      person.types("input[name=by]", "Ada");
+
+      person.sees("; accepted by Ada");
+      assertThat(person.count("button.accept")).isZero();
+      assertThat(person.text()).doesNotContain("Resolved");
+      person.opens("/health/live"); // a live view would keep asking
+    }
+  }
+
+  @Test
   void aSilentClusterAndItsIncidentsStayOpenUntilItIsForgotten(@TempDir Path data) {
     writeSilentCluster(data);
     try (PageUnderTest page = PageUnderTest.on(BackendConfig.onFreePorts().withData(data))) {
@@ -78,6 +97,7 @@ class NoDataPageTest {
       person.sees("is no longer stored");
 
       person.clicks("button.forget");
+      person.clicks("dialog button[type=submit]");
 
       person.sees("Closed without data");
       person.seesNoMore(" Since ");

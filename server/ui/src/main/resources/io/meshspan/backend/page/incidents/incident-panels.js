@@ -1,7 +1,7 @@
 // @ts-check
 // The texts of an incident's page: the answer, the other findings, and the details of the root.
 import {html} from 'lit';
-import {period} from '../model/incidents.js';
+import {labelOf, period} from '../model/incidents.js';
 import {nodePageOf, pageOf, rangeAround} from '../model/protocols.js';
 import {namedMesh} from '../model/meshes.js';
 import {pathTo} from '../model/route.js';
@@ -150,12 +150,7 @@ export const findingsPanel = (title, findings) =>
           finding =>
             html`<details>
               <summary>
-                ${finding.title}:
-                <bdi
-                  >${finding.about.flatMap(({type, names}) => (type === 'mesh' ? [] : names.join(' ↔ '))).join(', ') ||
-                  finding.cluster ||
-                  finding.mesh}</bdi
-                >
+                <bdi>${labelOf(finding)}</bdi>
                 <span class="muted small">${period(finding, Date.now())}${finding.silencedBy ? ', silenced' : ''}</span>
               </summary>
               <p>${sentence(finding.sentence)}</p>
@@ -173,6 +168,7 @@ export function detailsPanel(cause, registry) {
   return html`<section class="panel">
     <h2>Details</h2>
     <dl class="fields">
+      ${row('State', [cause.noDataSince && !cause.incidentNoDataSince && period(cause, Date.now())])}
       ${row('Symptom', [!isSymptomShown && sentence(cause.sentence)])}
       ${Object.entries(NOTES).map(([type, title]) => row(title, notesOf(type)))}
       ${row('Spans', cause.evidence.map(spanOf), 'spans')}

@@ -105,7 +105,9 @@ class IncidentTimeline extends LitElement {
       <time class="muted" datetime=${at}>${trace ? html`<a href=${tracePath(trace)}>${time}</a>` : time}</time>
       <p class=${isRepeated && type !== 'began' ? 'repeated' : ''} title=${isRepeated ? text : ''}>
         ${links}
-        ${type === 'began' ? html`<strong>${title}</strong>` : sentence(type === 'ended' ? `${title}: ${text}` : rest)}
+        ${type === 'began'
+          ? html`<strong>${title}</strong>`
+          : sentence(['ended', 'unverified'].includes(type) ? `${title}: ${text}` : rest)}
       </p>
     </li>`;
   }

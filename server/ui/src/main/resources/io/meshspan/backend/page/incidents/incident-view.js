@@ -7,7 +7,7 @@ import {base, marks} from '../parts/base.js';
 import {factsOf, incidentBadge, incidentRows} from '../parts/incident-rows.js';
 import {Loader} from '../parts/loader.js';
 import {withAffectedGroup} from '../model/consumers.js';
-import {lastedOf, namedSubjects, overlap, titleOf} from '../model/incidents.js';
+import {findingsOf, incidents, lastedOf, namedSubjects, overlap, titleOf} from '../model/incidents.js';
 import {localName, namedMesh} from '../model/meshes.js';
 import {GONE, pictureOf} from '../model/protocols.js';
 import {lastSegment, pathTo} from '../model/route.js';
@@ -29,11 +29,24 @@ import {incidentStyles} from './styles.js';
 /** Late reports still join the changes after the end of their time range. */
 const AFTER_MILLIS = 30_000;
 
+/** The command forgets a whole cluster at once. */
+const MOST_TO_FORGET = 3;
+
 /** @param {URL} url */
 export const view = url => html`<incident-view .number=${lastSegment(url)}></incident-view>`;
 
-/** @param {Incident} incident */
-const findingsOf = ({cause, earlier, consequences}) => [cause, ...earlier, ...consequences];
+/** An alert keeps its link when its finding turns out to be the consequence of another. @param {Incident[]} all @param {string} number */
+const numbered = (all, number) =>
+  all.find(({cause}) => String(cause.incident) === number) ??
+  all.find(each => findingsOf(each).some(({id}) => String(id) === number));
+
+/** The list lacks a withdrawn incident. @param {string} number @param {AbortSignal} signal */
+async function loadWith(number, signal) {
+  const loaded = await loadIncidents(ALWAYS, signal);
+  if (!numbered(loaded.all, number) && /^\d{1,18}$/.test(number))
+    loaded.all.push(...incidents((await ask(`/api/meshspan/findings?incident=${number}`, signal)).findings));
+  return loaded;
+}
 
 /** The absent nodes of a finding, or its silent service or mesh. @param {import('../model/incidents.js').Finding} finding */
 function namesToForget({kind, about, until}) {
@@ -54,7 +67,7 @@ class IncidentView extends LitElement {
     this.charted = '';
     this.incidents = new Loader(
       this,
-      signal => loadIncidents(ALWAYS, signal),
+      signal => loadWith(this.number, signal),
       () => true,
     );
     this.charts = new Loader(
@@ -71,13 +84,8 @@ class IncidentView extends LitElement {
     this.actions = new Actions(this, () => this.incidents.run());
   }
 
-  /** An alert keeps its link when its finding turns out to be the consequence of another. */
   get incident() {
-    const all = this.incidents.value?.all ?? [];
-    return (
-      all.find(({cause}) => String(cause.incident) === this.number) ??
-      all.find(each => findingsOf(each).some(({id}) => String(id) === this.number))
-    );
+    return numbered(this.incidents.value?.all ?? [], this.number);
   }
 
   get pictured() {
@@ -111,7 +119,7 @@ class IncidentView extends LitElement {
     const {incident} = this;
     return html`<div class="body">
       ${incident ? this.head(incident) : html`<h1 class="unseen">Incident</h1>`}
-      ${this.actions.render(this.incidents.value)}
+      ${this.actions.render(this.incidents.value, incident && findingsOf(incident))}
       ${this.incidents.render('Loading the incident', loaded =>
         incident ? this.content(incident, loaded) : this.gone(),
       )}
@@ -121,7 +129,7 @@ class IncidentView extends LitElement {
   gone() {
     return html`<page-state
       .heading=${`There is no incident ${this.number}`}
-      text="Late spans may have disproved it, or it is too old. A backend without --data forgets incidents when it stops."
+      text="It may be too old. A backend without --data forgets incidents when it stops."
       ><a href=${pathTo('/incidents')}>All incidents</a></page-state
     >`;
   }
@@ -140,6 +148,11 @@ class IncidentView extends LitElement {
             : localName(namedSubjects(finding)[0] ?? '', finding.mesh),
         mesh: finding.mesh,
       });
+    const acceptable = findingsOf(incident).filter(({id}) => cause.acceptable.includes(id));
+    const open = (this.incidents.value?.all ?? []).flatMap(findingsOf).filter(({until}) => until === null);
+    const forgettable = [cause, ...consequences.filter(({kind}) => kind === cause.kind)].flatMap(each =>
+      namesToForget(each).map(node => ({node, mesh: each.mesh})),
+    );
     const facts = [...factsOf(incident), cause.cluster ?? namedMesh(cause), `Incident ${cause.incident}`];
     return html`<div class="top">
       <div class="title">
@@ -147,16 +160,27 @@ class IncidentView extends LitElement {
         <p class="muted">${incidentBadge(incident)} ${facts.filter(Boolean).join(' · ')}</p>
       </div>
       <div class="actions">
-        ${namesToForget(cause).map(
-          node =>
-            html`<button
-              class="forget"
-              title="It was removed for good"
-              @click=${() => this.actions.forget(cause.mesh, node)}
+        ${acceptable.length > 0
+          ? html`<button
+              class="accept"
+              title="It is the new normal"
+              @click=${() => this.actions.accept(cause.incident, acceptable)}
             >
-              Forget <bdi>${node === 'mesh' ? 'cluster' : node}</bdi>
-            </button>`,
-        )}
+              Accept…
+            </button>`
+          : ''}
+        ${forgettable
+          .slice(0, MOST_TO_FORGET)
+          .map(
+            ({node, mesh}) =>
+              html`<button
+                class="forget"
+                title="It was removed for good"
+                @click=${() => this.actions.forget(mesh, node, open)}
+              >
+                Forget <bdi>${node === 'mesh' ? 'cluster' : node}…</bdi>
+              </button>`,
+          )}
         ${loud ? html`<button class="silence" @click=${() => silence(loud)}>Silence…</button>` : ''}
       </div>
     </div>`;
@@ -168,7 +192,7 @@ class IncidentView extends LitElement {
     const others = all.filter(each => each !== incident && overlap(lastedOf(each.cause), lastedOf(incident.cause)));
     const own = silences.filter(({id}) => findings.some(each => each.silencedBy === id));
     const fullView = pictureOf(this.pictured ?? incident.cause, registry);
-    return html`${incident.isOpen && isOutOfDate(coverage) ? notWatched(coverage) : ''}
+    return html`${incident.isOpen && isOutOfDate(coverage) ? notWatched(coverage) : ''} ${this.fate(incident.cause)}
       <div class="columns">
         <div>
           ${answerPanel(incident, this.charts.value?.impact?.text, fullView)}
@@ -193,6 +217,18 @@ class IncidentView extends LitElement {
             : ''}
         </div>
       </div>`;
+  }
+
+  /** @param {Incident['cause']} cause */
+  fate({state, incident}) {
+    if (state === 'withdrawn')
+      return html`<p class="notice">
+        This incident was withdrawn: late spans disproved it, or more urgent findings displaced it. Below is what it had
+        said.
+      </p>`;
+    return String(incident) === this.number
+      ? ''
+      : html`<p class="notice">Incident ${this.number} is part of incident ${incident}.</p>`;
   }
 
   chartPanels() {

@@ -9,6 +9,7 @@ import '../parts/mesh-chooser.js';
 import '../parts/time-range.js';
 import {pathTo, readState} from '../model/route.js';
 import {isFixed, isLive, scope, timeProblems} from '../model/time-range.js';
+import {findingsOf} from '../model/incidents.js';
 import {Actions} from './actions.js';
 import {isOutOfDate, notWatched, watched} from './coverage.js';
 import {entryPoints} from './entry-points.js';
@@ -70,7 +71,7 @@ class IncidentsView extends LitElement {
           New silence…
         </button>
       </div>
-      ${this.actions.render(loaded)}
+      ${this.actions.render(loaded, loaded?.all.flatMap(findingsOf))}
       ${invalidFilters(timeProblems(this.state), write) ??
       this.incidents.render('Loading incidents', each => this.content(each))}
     </div>`;

@@ -1,7 +1,8 @@
 // @ts-check
-import {LitElement, html, css} from 'lit';
+import {LitElement, html} from 'lit';
 import {base, send} from '../parts/base.js';
 import {post} from './requests.js';
+import {dialogStyles} from './styles.js';
 
 /**
  * @typedef {object} Silence an empty kind, subject or mesh matches all
@@ -33,44 +34,7 @@ class SilenceDialog extends LitElement {
     refusal: {state: true},
     isSending: {state: true},
   };
-  static styles = [
-    base,
-    css`
-      dialog {
-        width: min(440px, 92vw);
-        padding: var(--s4);
-        border: 1px solid var(--line);
-        border-radius: var(--round);
-        background: var(--panel);
-        color: var(--ink);
-      }
-      dialog::backdrop {
-        background: #0007;
-      }
-      form,
-      label {
-        display: grid;
-        grid-template-columns: minmax(0, 1fr);
-        gap: var(--s3);
-      }
-      label {
-        gap: 2px;
-      }
-      h2 {
-        font-size: var(--large);
-        font-weight: 600;
-      }
-      .buttons {
-        display: flex;
-        justify-content: end;
-        gap: var(--s2);
-      }
-      button[type='submit'] {
-        background: var(--accent);
-        color: var(--accent-ink);
-      }
-    `,
-  ];
+  static styles = [base, dialogStyles];
 
   constructor() {
     super();

@@ -2,12 +2,50 @@
 // The styles of the list of incidents and of an incident's page.
 import {css} from 'lit';
 
+export const dialogStyles = css`
+  dialog {
+    width: min(440px, 92vw);
+    padding: var(--s4);
+    border: 1px solid var(--line);
+    border-radius: var(--round);
+    background: var(--panel);
+    color: var(--ink);
+    overflow-wrap: anywhere;
+  }
+  dialog::backdrop {
+    background: #0007;
+  }
+  form,
+  label {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3);
+  }
+  label {
+    gap: 2px;
+  }
+  h2 {
+    font-size: var(--large);
+    font-weight: 600;
+  }
+  .buttons {
+    display: flex;
+    justify-content: end;
+    gap: var(--s2);
+  }
+  button[type='submit'] {
+    background: var(--accent);
+    color: var(--accent-ink);
+  }
+`;
+
 export const incidentStyles = css`
   .panel,
   .title {
     overflow-wrap: anywhere;
   }
-  silence-dialog {
+  silence-dialog,
+  confirm-dialog {
     display: contents;
   }
   .title p {

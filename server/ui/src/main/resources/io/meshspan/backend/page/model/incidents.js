@@ -16,7 +16,8 @@ import {pathTo} from './route.js';
  * @property {Array<{type: string, names: string[], member?: boolean}>} about the subjects with their types
  * @property {string} since in RFC 3339
  * @property {string | null} until
- * @property {string} [noDataSince] since when its source has sent nothing
+ * @property {string} [noDataSince] since when it is unverified: its rule sees neither the fault nor its end
+ * @property {string} [acceptedBy]
  * @property {string} confidence
  * @property {'critical' | 'warning' | 'info'} [severity] of its incident
  * @property {string} sentence
@@ -34,9 +35,12 @@ import {pathTo} from './route.js';
  * @typedef {object} IncidentFields
  * @property {string} incidentTitle
  * @property {'critical' | 'warning' | 'info'} severity
- * @property {'open' | 'resolved' | 'no data'} state
+ * @property {'open' | 'resolved' | 'accepted' | 'withdrawn' | 'no data'} state
  * @property {string} incidentSince in RFC 3339
  * @property {string | null} incidentUntil
+ * @property {string} [incidentNoDataSince]
+ * @property {string} [incidentAcceptedBy]
+ * @property {number[]} acceptable the IDs of the findings that an operator may accept
  * @property {string} rootCause
  * @property {string} impact
  * @property {string} nextStep
@@ -53,7 +57,6 @@ import {pathTo} from './route.js';
  * @property {Finding[]} consequences
  * @property {boolean} isOpen
  * @property {boolean} isSilenced whether it is open and none of its open findings sends alerts
- * @property {boolean} hasNoData whether its sources are silent, so that nothing shows whether it is over
  */
 
 /** Resolved incidents stay in the order of time, but ahead of hints. @param {Incident} incident */
@@ -76,7 +79,6 @@ export function incidents(findings) {
         consequences: others.filter(each => each.cause !== null),
         isOpen,
         isSilenced: isOpen && group.every(each => each.until !== null || each.silencedBy),
-        hasNoData: cause.state === 'no data',
       };
     })
     .sort(
@@ -88,15 +90,22 @@ export function incidents(findings) {
     );
 }
 
+/** @param {Incident} incident */
+export const findingsOf = ({cause, earlier, consequences}) => [cause, ...earlier, ...consequences];
+
 /** Without the subject "mesh", which names nothing. @param {Finding} finding */
 export const namedSubjects = ({subjects, about}) => subjects.filter((_, index) => about[index].type !== 'mesh');
 
-/** @param {Pick<Incident, 'isOpen' | 'isSilenced' | 'hasNoData'>} incident */
-export function stateOf({isOpen, isSilenced, hasNoData}) {
+/** @param {Incident} incident */
+export function stateOf({isOpen, isSilenced, cause: {state}}) {
   if (isSilenced) return 'Silenced';
-  if (hasNoData) return isOpen ? 'No data' : 'Closed without data';
-  return isOpen ? 'Open' : 'Resolved';
+  if (state === 'no data') return isOpen ? 'Unverified' : 'Closed without data';
+  return {open: 'Open', resolved: 'Resolved', accepted: 'Accepted', withdrawn: 'Withdrawn'}[state];
 }
+
+/** For example "Node crashed: oslo". @param {Finding} finding */
+export const labelOf = ({title, about, cluster, mesh}) =>
+  `${title}: ${about.flatMap(({type, names}) => (type === 'mesh' ? [] : names.join(' ↔ '))).join(', ') || cluster || mesh}`;
 
 /** A hint sends no alert and degrades nothing, so it gets no color. @param {Finding} finding */
 export const isHint = ({confidence}) => confidence === 'possible';
@@ -108,10 +117,11 @@ export const incidentPath = id => pathTo(`/incident/${id}`);
 export const titleOf = ({incidentTitle, mesh}) => incidentTitle.replaceAll(`@${mesh}`, '');
 
 /** The time of a whole incident, in the form of a finding's. @param {Finding & IncidentFields} cause */
-export const lastedOf = ({incidentSince, incidentUntil, noDataSince}) => ({
+export const lastedOf = ({incidentSince, incidentUntil, incidentNoDataSince, incidentAcceptedBy}) => ({
   since: incidentSince,
   until: incidentUntil,
-  noDataSince,
+  noDataSince: incidentNoDataSince,
+  acceptedBy: incidentUntil === null ? undefined : incidentAcceptedBy,
 });
 
 /** @typedef {Pick<Finding, 'since' | 'until'>} Lasted */
@@ -132,10 +142,13 @@ function roughly(millis) {
 /** The time of day, with the date unless it is today. @param {string} time in RFC 3339 @param {number} nowMillis */
 export const timeOf = (time, nowMillis) => shortTime(BigInt(Date.parse(time)) * 1_000_000n, nowMillis);
 
-/** For example "Since 19:26:13 (4 min)" or "19:26:13, for 35 s". @param {Pick<Finding, 'since' | 'until' | 'noDataSince'>} finding @param {number} nowMillis */
-export function period({since, until, noDataSince}, nowMillis) {
-  const silence = noDataSince ? `; no data since ${timeOf(noDataSince, nowMillis)}` : '';
-  if (until === null) return `Since ${timeOf(since, nowMillis)} (${roughly(nowMillis - Date.parse(since))})${silence}`;
+/** For example "Since 19:26:13 (4 min)" or "19:26:13, for 35 s". @param {Pick<Finding, 'since' | 'until' | 'noDataSince' | 'acceptedBy'>} finding @param {number} nowMillis */
+export function period({since, until, noDataSince, acceptedBy}, nowMillis) {
+  const unverified = noDataSince ? `; unverified since ${timeOf(noDataSince, nowMillis)}` : '';
+  if (until === null)
+    return `Since ${timeOf(since, nowMillis)} (${roughly(nowMillis - Date.parse(since))})${unverified}`;
   const millis = Date.parse(until) - Date.parse(since);
-  return millis < 500 ? `At ${timeOf(since, nowMillis)}` : `${timeOf(since, nowMillis)}, for ${roughly(millis)}`;
+  const time = millis < 500 ? `At ${timeOf(since, nowMillis)}` : `${timeOf(since, nowMillis)}, for ${roughly(millis)}`;
+  if (acceptedBy) return `${time}; accepted by ${acceptedBy}`;
+  return noDataSince ? `${time}; closed without data` : time;
 }

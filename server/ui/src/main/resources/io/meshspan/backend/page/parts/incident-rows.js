@@ -20,7 +20,8 @@ const SEVERITIES = Object.freeze({critical: ['Critical', 'bad'], warning: ['Warn
 /** The severity of an incident that alerts, or else its state. @param {Incident} incident */
 export function incidentBadge(incident) {
   const state = stateOf(incident);
-  return state === 'Open' ? badge(...SEVERITIES[incident.cause.severity]) : badge(state, 'none');
+  const [severity, tone] = SEVERITIES[incident.cause.severity];
+  return state === 'Open' ? badge(severity, tone) : badge(state, state === 'Unverified' ? tone : 'none');
 }
 
 /** Its time, and its severity where the badge has its state. @param {Incident} incident */
