@@ -106,6 +106,13 @@ public record FindingReport(
         : findingKey.nodes();
   }
 
+  /**
+   * Whether a span of this name is among its evidence, which tells the detectors of a kind apart.
+   */
+  public boolean cites(String spanName) {
+    return evidence.stream().anyMatch(each -> each.name().equals(spanName));
+  }
+
   /** The traces of the evidence, in hex. */
   public List<String> traceIds() {
     return evidence.stream().map(each -> each.trace().hex()).toList();
