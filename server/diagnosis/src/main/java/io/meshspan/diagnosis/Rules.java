@@ -179,7 +179,7 @@ final class Rules {
         rules.add(
             "servers", new RingRule(reporter, ring -> new RingNotes(ring, log, reporter::kinds)));
     rules.add("servers", new DiskSpaceRule(nodes, reporter));
-    rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(reporter, onOperationDropped));
+    rules.add(KindNames.SLOW_REPLICA, new SlowReplicaRule(nodes, reporter, onOperationDropped));
     rules.add("models", new ModelRule(nodes, reporter, onOperationDropped));
     ActivityLog activities = rules.add("requests", new ActivityLog());
     RequestExplainer explainer = new RequestExplainer(log, reporter::kinds, activities, causes);
@@ -271,7 +271,7 @@ final class Rules {
     Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS);
     return evidence.invariant().isPresent()
         ? new InvariantRule(kind, evidence, nodes, reporter, onDropped)
-        : new SlowMemberRule(reporter, kind, evidence);
+        : new SlowMemberRule(nodes, reporter, kind, evidence);
   }
 
   /** Applies settings. Rules keep what they have learnt. */

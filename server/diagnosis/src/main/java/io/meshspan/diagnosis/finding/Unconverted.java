@@ -28,7 +28,7 @@ final class Unconverted {
     if (is(
         kind,
         "silent no-data kill pause slow-replica straggler slow-follower clock-skew partition cut drop delay routing-loop flapping-node lost-quorum expiring-hints schema-disagreement")) {
-      return true; // nodes
+      return false;
     }
     return false; // declared
   }

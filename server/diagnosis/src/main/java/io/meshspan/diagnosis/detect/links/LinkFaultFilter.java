@@ -3,6 +3,7 @@ package io.meshspan.diagnosis.detect.links;
 import io.meshspan.diagnosis.topology.Connectivity;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodePair;
+import java.util.Set;
 
 /** Distinguishes faults of a link from the effects of a fault of its nodes. */
 public record LinkFaultFilter(PartitionRule partitions, Connectivity connectivity) {
@@ -18,6 +19,11 @@ public record LinkFaultFilter(PartitionRule partitions, Connectivity connectivit
             .reportedBy(link.low())
             .filter(Connectivity.Reported::mayBeSplitting)
             .isPresent();
+  }
+
+  /** When the ends of a link last had contact. */
+  long reachedAt(NodePair link, long now) {
+    return partitions.reachedAt(Set.of(link.low()), Set.of(link.high()), now);
   }
 
   private static boolean isImpaired(Node node, long now) {

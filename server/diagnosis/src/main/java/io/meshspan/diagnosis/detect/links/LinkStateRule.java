@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -77,6 +78,10 @@ public final class LinkStateRule implements Rule {
     final Map<Node, End> faults = new LinkedHashMap<>();
     long explainedAt = NEVER;
     long faultyAt = NEVER;
+
+    /** When an end last reported a state other than down. */
+    long upAt = NEVER;
+
     String reported = "";
     boolean hadBothEnds;
 
@@ -111,6 +116,7 @@ public final class LinkStateRule implements Rule {
     if (old != null && old.lastEnd() > span.endEpochNanos() + SECOND) {
       return; // out of order
     }
+    link.upAt = KindNames.CUT.equals(kind) ? link.upAt : now;
     if (kind == null) {
       link.faults.remove(node);
       return;
@@ -158,7 +164,41 @@ public final class LinkStateRule implements Rule {
   @Override
   public void evaluate(long now) {
     links.values().forEach(link -> evaluate(link.pair, link, now));
+    for (String kind : List.of(KindNames.CUT, KindNames.DROP, KindNames.DELAY)) {
+      reporter.verify(
+          kind,
+          open ->
+              open.cites(SpanNames.MESH_LINK_CHANGE)
+                  ? nodes.healthOfLink(open, pair -> healthOf(pair, kind, now))
+                  : Health.UNKNOWN,
+          now);
+    }
     links.values().removeIf(link -> link.pair.isRetired() || now - link.faultyAt > MINUTE);
+  }
+
+  /**
+   * An end's report ends a fault. Without one, contact does, if the link was cut or its ends would
+   * have repeated their reports.
+   */
+  private Health healthOf(NodePair pair, String kind, long now) {
+    LinkState link = links.get(pair);
+    boolean isCut = kind.equals(KindNames.CUT);
+    if (link != null
+        && link.faults.values().stream().anyMatch(end -> !isCut || end.kind().equals(kind))) {
+      // An open finding needs no new confirmation. A slow link that goes down has not recovered.
+      boolean isSame = link.faults.values().stream().anyMatch(end -> end.kind().equals(kind));
+      link.reported = isSame && link.reported.isEmpty() ? kind : link.reported;
+      return Health.UNKNOWN;
+    } else if (link != null && link.upAt > link.faultyAt - SECOND) {
+      return Health.recovered(link.upAt, pair.low().activity().spanTime(now));
+    }
+    boolean wouldReport =
+        pair.nodes().stream()
+            .anyMatch(
+                end ->
+                    end.startedAt() > end.activity().firstSeenAt() + RECOVERY
+                        || !end.sampling().keepsAll());
+    return isCut || wouldReport ? Health.healthy(linkFaults.reachedAt(pair, now)) : Health.UNKNOWN;
   }
 
   /** Whether a link has recovered since this time, so that routes are changing. */
@@ -184,7 +224,7 @@ public final class LinkStateRule implements Rule {
                             > SAMPLED_REPORT));
     if (!link.reported.isEmpty()
         && link.faults.values().stream().noneMatch(end -> end.kind().equals(link.reported))) {
-      reporter.end(pair.findingKey(link.reported), pair.low().activity().spanTime(now));
+
       link.reported = "";
     }
     if (link.faults.isEmpty()) {

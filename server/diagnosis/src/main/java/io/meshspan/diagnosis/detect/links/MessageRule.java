@@ -1,10 +1,14 @@
 package io.meshspan.diagnosis.detect.links;
 
 import static io.meshspan.diagnosis.support.Times.MILLI;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -36,6 +40,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Follows messages from hop to hop, and finds those that are lost ({@code drop}), slow ({@code
@@ -58,6 +64,8 @@ public final class MessageRule implements Rule {
 
   /** Under load, many links of a mesh are slow. */
   private static final int MAX_SLOW_LINKS = 2;
+
+  private static final String LATENCY = "latency";
 
   private final Nodes nodes;
   private final Reporter reporter;
@@ -89,6 +97,7 @@ public final class MessageRule implements Rule {
     long slowAbove = Long.MAX_VALUE;
     boolean hasNewLoss;
     long usedAt;
+    long fastAt = NEVER;
     int hops;
 
     Traffic(NodePair pair) {
@@ -170,6 +179,7 @@ public final class MessageRule implements Rule {
   private void measure(Traffic link, Contact hop) {
     if (hop.offset() <= link.slowAbove) {
       link.slow.clear();
+      link.fastAt = hop.child().arrivedAt();
       link.usualNanos.add(Math.max(0, hop.offset()));
       if (++link.hops == MIN_HOPS
           || (link.hops > MIN_HOPS && link.hops % (link.hops < 128 ? 16 : 128) == 0)) {
@@ -200,7 +210,8 @@ public final class MessageRule implements Rule {
     Map<MeshId, List<Traffic>> slow = new HashMap<>();
     for (Traffic link : suspicious) {
       findLoss(link.pair, link, now);
-      if (isSlow(link, now)
+      if (link.hops >= MIN_HOPS
+          && isSlow(link, now)
           && isSteady(link.pair, link.slow.get(0).at())
           && !linkFaults.isExplained(link.pair, now)) {
         slow.computeIfAbsent(link.pair.low().mesh(), any -> new ArrayList<>()).add(link);
@@ -211,6 +222,61 @@ public final class MessageRule implements Rule {
         .filter(MessageRule::areUnrelated)
         .flatMap(List::stream)
         .forEach(link -> reportDelay(link, now));
+    verify(KindNames.DROP, (open, link) -> lossOf(link, now), now);
+    verify(KindNames.DELAY, (open, link) -> delayOf(open, link, now), now);
+    reporter.verify(
+        KindNames.ROUTING_LOOP,
+        open -> nodes.healthOf(open, node -> routingOf(node, now), now),
+        now);
+  }
+
+  private void verify(String kind, BiFunction<FindingReport, Traffic, Health> check, long now) {
+    reporter.verify(
+        kind,
+        open ->
+            open.cites(SPAN)
+                ? nodes.healthOfLink(
+                    open, pair -> check.apply(open, links.getOrAdd(pair, Traffic::new, now)))
+                : Health.UNKNOWN,
+        now);
+  }
+
+  private static Health lossOf(Traffic link, long now) {
+    Outcome last = link.outcomes.peekLast();
+    if (last == null || last.at() < now) {
+      return Health.UNKNOWN;
+    }
+    boolean isLossy =
+        link.outcomes.stream().filter(Outcome::isLost).count() * 5 >= link.outcomes.size();
+    return !isLossy ? Health.healthy(now) : last.isLost() ? Health.FAULTY : Health.UNKNOWN;
+  }
+
+  /** Also keeps the link's threshold at its value from before the fault. */
+  private static Health delayOf(FindingReport open, Traffic link, long now) {
+    open.criteria().stream()
+        .filter(each -> each.name().equals(LATENCY))
+        .forEach(each -> link.slowAbove = Long.parseLong(each.value()));
+    if (link.slow.isEmpty() && link.slowAbove != Long.MAX_VALUE) {
+      return Health.healthy(link.fastAt);
+    }
+    return isSlow(link, now) ? Health.FAULTY : Health.UNKNOWN;
+  }
+
+  /** A node that is sent messages, and returns none, is in no loop. */
+  private Health routingOf(Node node, long now) {
+    if (returned.stream().anyMatch(each -> each.from().equals(node) && now - each.at() < SECOND)) {
+      return Health.FAULTY;
+    }
+    boolean getsMessages = pending.stream().anyMatch(each -> each.to().equals(node));
+    return getsMessages && node.isSending(now) ? Health.healthy(now) : Health.UNKNOWN;
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    Predicate<Traffic> isAccepted =
+        link -> link.pair.findingKey(accepted.kind()).equals(accepted.findingKey());
+    links.values().removeIf(isAccepted);
+    suspicious.removeIf(isAccepted);
   }
 
   /** Slow links with a common node show that this node is busy. */
@@ -279,7 +345,8 @@ public final class MessageRule implements Rule {
               clock.spanTime(lost.get(0).at() - TRANSIT),
               clock.spanTime(now - TRANSIT),
               Sentence.MESSAGES_LOST.with(pair.nodes(), lost.size(), link.outcomes.size()),
-              lost.stream().map(Outcome::span).toList()),
+              lost.stream().map(Outcome::span).toList(),
+              List.of(new Criterion("", "loss", "", true))),
           now);
     }
   }
@@ -308,7 +375,8 @@ public final class MessageRule implements Rule {
                 link.pair.nodes(),
                 Duration.ofNanos(fastest),
                 Duration.ofNanos(link.usualNanos.quantile(0.5))),
-            link.slow.stream().limit(8).map(each -> each.child().ref()).toList()),
+            link.slow.stream().limit(8).map(each -> each.child().ref()).toList(),
+            List.of(new Criterion("", LATENCY, "" + link.slowAbove, true))),
         now);
   }
 

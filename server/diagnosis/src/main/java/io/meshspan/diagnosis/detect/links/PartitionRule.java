@@ -6,8 +6,10 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds network partitions: two groups of running members that have failed to reach each other and
@@ -59,7 +62,6 @@ public final class PartitionRule implements Rule {
   private final Connectivity connectivity;
   private final Reporter reporter;
   private final List<Split> splits = new ArrayList<>();
-  private final List<FindingReport> restored = new ArrayList<>();
 
   /** When each member last asked all others for votes, and got no answer. */
   private final Map<Node, Long> unansweredAt = new HashMap<>();
@@ -103,14 +105,6 @@ public final class PartitionRule implements Rule {
   }
 
   @Override
-  public void restore(FindingReport open, long now) {
-    if (open.kind().equals(KIND)
-        && splits.stream().noneMatch(split -> split.findingKey().equals(open.findingKey()))) {
-      restored.add(open);
-    }
-  }
-
-  @Override
   public boolean comparesNodes() {
     return true;
   }
@@ -118,7 +112,7 @@ public final class PartitionRule implements Rule {
   @Override
   public void evaluate(long now) {
     unansweredAt.values().removeIf(at -> now - at > RECENT);
-    restored.removeIf(open -> resume(open, now) || !reporter.isOpen(open.findingKey()));
+    reporter.verify(KIND, open -> isTracked(open) ? Health.UNKNOWN : resume(open, now), now);
     Map<NodePair, ContactFailure> failures = failingPairs(now);
     Set<Node> done = new HashSet<>();
     for (NodePair pair : failures.keySet()) {
@@ -134,6 +128,11 @@ public final class PartitionRule implements Rule {
     }
     splits.removeIf(split -> !persists(split, now));
     connectivity.setPartitions(splits);
+  }
+
+  private boolean isTracked(FindingReport open) {
+    return open.cites(SpanNames.RUNTIME_TCP_STALL)
+        || splits.stream().anyMatch(split -> split.findingKey().equals(open.findingKey()));
   }
 
   /** Pairs of running members that have had no contact since one failed to reach the other. */
@@ -262,14 +261,28 @@ public final class PartitionRule implements Rule {
         .max(Comparator.comparingLong(each -> each.at));
   }
 
+  /** When two sides last had contact. A ring's statuses show it for all links. */
+  long reachedAt(Set<Node> one, Set<Node> other, long now) {
+    List<Node> both = Stream.concat(one.stream(), other.stream()).toList();
+    boolean areLinked =
+        connectivity
+            .reportedBy(both.get(0))
+            .filter(any -> both.stream().allMatch(node -> now - node.steadyAt() > RECENT))
+            .filter(ring -> ring.sides(both, now).equals(List.of(Set.copyOf(both))))
+            .isPresent();
+    return areLinked
+        ? now
+        : contacts.between(one, other).mapToLong(each -> each.at).max().orElse(NEVER);
+  }
+
   private boolean persists(Split split, long now) {
     Node observer = split.others().iterator().next();
-    long lastAt = lastContact(split).map(each -> each.at).orElse(NEVER);
-    if (lastAt > split.beganAt() + CONFIRMATION
-        || hasLeft(split.group())
-        || hasLeft(split.others())) {
-      reporter.end(split.findingKey(), observer.activity().spanTime(now));
+    if (reachedAt(split.group(), split.others(), now) > split.beganAt() + CONFIRMATION) {
+      reporter.answer(
+          split.findingKey(), Health.recovered(now, observer.activity().spanTime(now)), now);
       return false;
+    } else if (hasLeft(split.group()) || hasLeft(split.others())) {
+      return false; // it is resumed when they are back
     }
     Sentence sentence = split.group().size() == 1 ? Sentence.PARTITION_OF_ONE : Sentence.PARTITION;
     reporter.report(
@@ -279,7 +292,8 @@ public final class PartitionRule implements Rule {
             split.since(),
             observer.activity().spanTime(now),
             sentence.with(split.group(), split.others()),
-            split.evidence()),
+            split.evidence(),
+            split.others().stream().map(each -> Criterion.of(each.name(), "contact")).toList()),
         now);
     return true;
   }
@@ -289,27 +303,33 @@ public final class PartitionRule implements Rule {
   }
 
   /**
-   * Restores an open partition. Returns false until the nodes of its smaller side have been up for
-   * a while.
+   * Tracks an open partition again, once the nodes of its smaller side have been up for a while.
    */
-  private boolean resume(FindingReport open, long now) {
-    Map<Boolean, Set<Node>> sides =
-        nodes.all().stream()
-            .filter(node -> node.isMember() && node.isUp() && node.mesh().equals(open.mesh()))
-            .collect(
-                Collectors.partitioningBy(
-                    node -> open.subjects().contains(node.subject()), Collectors.toSet()));
-    Set<Node> group = sides.get(true);
-    return group.size() == open.subjects().size()
-        && group.stream().allMatch(node -> node.isPastStartup(now))
-        && !sides.get(false).isEmpty()
-        && splits.add(
-            new Split(
-                group,
-                sides.get(false),
-                open.findingKey(),
-                open.since(),
-                open.since(),
-                open.evidence()));
+  private Health resume(FindingReport open, long now) {
+    Set<Node> group = upAmong(open, open.findingKey().nodes());
+    if (group.size() == open.subjects().size()
+        && group.stream().allMatch(node -> node.isPastStartup(now))) {
+      Node first = group.iterator().next();
+      Set<Node> others =
+          upAmong(
+              open,
+              open.criteria().isEmpty()
+                  ? first.sampleOfPeers().stream().map(Node::name)
+                  : open.criteria().stream().map(Criterion::node));
+      others.removeAll(group);
+      long beganAt = now - (first.activity().spanTime(now) - open.since());
+      if (!others.isEmpty()) {
+        splits.add(
+            new Split(group, others, open.findingKey(), beganAt, open.since(), open.evidence()));
+      }
+    }
+    return nodes.healthOf(open, any -> Health.UNKNOWN, now);
+  }
+
+  private Set<Node> upAmong(FindingReport open, Stream<String> names) {
+    return names
+        .flatMap(name -> nodes.named(open.mesh(), name).stream())
+        .filter(Node::isUp)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 }

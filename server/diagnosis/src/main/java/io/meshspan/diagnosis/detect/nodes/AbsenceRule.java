@@ -4,11 +4,14 @@ import static io.meshspan.diagnosis.detect.nodes.Absence.KILL;
 import static io.meshspan.diagnosis.detect.nodes.Absence.PAUSE;
 import static io.meshspan.diagnosis.detect.nodes.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -20,13 +23,16 @@ import io.meshspan.diagnosis.topology.contact.Contact;
 import io.meshspan.diagnosis.topology.node.ContactFailure;
 import io.meshspan.diagnosis.topology.node.Gap;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.NodeActivity;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.Restart;
+import io.meshspan.diagnosis.topology.node.Sender;
 import io.meshspan.model.names.SpanNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,17 +46,22 @@ import java.util.Set;
 public final class AbsenceRule implements Rule {
   private final Nodes nodes;
   private final Reporter reporter;
+  private final Recurrences recurrences;
   private final CrashReporter crashes;
   private final GapClassifier returns;
   private final PauseReporter pauses;
   private final Map<Node, Absence> absences = new LinkedHashMap<>();
 
+  /** The absent senders that have no node, while their findings are open. */
+  private final Map<FindingKey, Sender> unreturned = new HashMap<>();
+
   public AbsenceRule(Nodes nodes, Reporter reporter) {
     this.nodes = nodes;
     this.reporter = reporter;
-    this.crashes = new CrashReporter(reporter);
-    this.returns = new GapClassifier(reporter);
-    this.pauses = new PauseReporter(reporter);
+    this.recurrences = new Recurrences(reporter);
+    this.crashes = new CrashReporter(reporter, recurrences);
+    this.returns = new GapClassifier(reporter, recurrences);
+    this.pauses = new PauseReporter(reporter, recurrences);
   }
 
   @Override
@@ -59,6 +70,9 @@ public final class AbsenceRule implements Rule {
         SpanNames.MESH_NODE_START,
         (span, node, now) -> reporter.changed(node, Sentence.STARTED.with(node), span));
     spans.add(PauseReporter.SPAN, pauses::add);
+    for (String name : List.of(PauseReporter.SPAN, SpanNames.RUNTIME_STATUS)) {
+      spans.add(name, (span, node, now) -> node.onPausesMeasured());
+    }
     spans.addContacts(AbsenceRule::onContact);
   }
 
@@ -102,7 +116,7 @@ public final class AbsenceRule implements Rule {
   @Override
   public void evaluate(long now) {
     nodes.restarts().forEach(restart -> onRestart(restart, now));
-    crashes.expire(now);
+    recurrences.expire(now);
     for (Node node : nodes.withAnomalies()) {
       if (node.state().isMissing()) {
         whileMissing(node, now);
@@ -111,28 +125,57 @@ public final class AbsenceRule implements Rule {
       }
     }
     pauses.evaluate(absences, now);
-    absences.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue(), now));
+    FindingKey.ABSENCE.forEach(kind -> reporter.verify(kind, open -> healthOf(open, now), now));
+    absences.entrySet().removeIf(each -> isOver(each.getKey(), each.getValue()));
+    unreturned.keySet().removeIf(key -> !reporter.isOpen(key));
+    nodes.expected().unreturned().forEach(each -> unreturned.put(each.absence(), each));
   }
 
-  /**
-   * Returns true if an absence need not be tracked any longer. Ends its finding if the node left or
-   * was removed.
-   */
-  private boolean isOver(Node node, Absence absence, long now) {
-    if (!node.isRetired() && (node.state().isMissing() || absence.gap != null)) {
-      return !node.state().isMissing() && node.activity().gap().isEmpty();
-    }
-    if (absence.isReported && !absence.isConcluded) {
-      long at = node.activity().spanTime(now);
-      if (node.isRetired()
-          && !nodes.contains(node.mesh(), node.name())
-          && !node.isReplacedPlaceholder()) {
-        reporter.abandon(absence.findingKey, at);
-      } else {
-        reporter.end(absence.findingKey, at);
+  private static boolean isOver(Node node, Absence absence) {
+    return node.isRetired()
+        || (!node.state().isMissing() && (absence.gap == null || node.activity().gap().isEmpty()));
+  }
+
+  /** Asks the node of the absence first: it may have got another name since. */
+  private Health healthOf(FindingReport open, long now) {
+    FindingKey key = open.findingKey().stable();
+    boolean isSingle = !Recurrences.isSeries(open);
+    for (Map.Entry<Node, Absence> each : absences.entrySet()) {
+      Node node = each.getKey();
+      Absence absence = each.getValue();
+      if (absence.findingKey.equals(key)) {
+        boolean isBackWithoutGap = node.isUp() && absence.gap == null;
+        if (isSingle && (isBackWithoutGap || node.isReplacedPlaceholder())) {
+          return Health.recovered(now, node.activity().spanTime(now));
+        } else if (!node.isRetired()) {
+          return healthOf(open, node, now);
+        }
       }
     }
-    return true;
+    if (isSingle && unreturned.containsKey(key) && unreturned.get(key).hasSuccessor()) {
+      return Health.recovered(now);
+    }
+    return nodes.healthOf(
+        open.mesh(), key.subjects().get(0).text(), node -> healthOf(open, node, now));
+  }
+
+  private Health healthOf(FindingReport open, Node node, long now) {
+    NodeActivity activity = node.activity();
+    if (node.state().isMissing()) {
+      return Health.FAULTY;
+    } else if (node.isReplaced()) {
+      return Health.recovered(now, activity.spanTime(now));
+    }
+    Health unlessBack = node.isUp() ? Health.UNKNOWN : Health.GONE;
+    if (Recurrences.isSeries(open)) {
+      return node.isUp() ? recurrences.healthOf(open, node) : unlessBack;
+    }
+    // One span has ended the absence. The hold time only lets the alert be noticed.
+    boolean hasSentSince =
+        node.process() != null && activity.spanTime(activity.lastSeenAt()) > open.since();
+    return hasSentSince || (node.isUp() && node.missingAt() != NEVER)
+        ? Health.healthy(now)
+        : unlessBack;
   }
 
   private void onRestart(Restart restart, long now) {
@@ -170,7 +213,7 @@ public final class AbsenceRule implements Rule {
   private void whileMissing(Node node, long now) {
     Absence absence = absences.get(node);
     if (absence == null || absence.gap != null) {
-      absence = begin(node);
+      absence = begin(node, now);
     }
     Map<Node, ContactFailure> failures = node.failuresSinceSeen();
     boolean hasFailed = node.hasFailed(now);
@@ -191,8 +234,7 @@ public final class AbsenceRule implements Rule {
                 || failures.size() > 1
                 || failures.values().stream().anyMatch(ContactFailure::isFromFailureDetector));
     if (node.lastSpan().isEmpty() && failures.isEmpty()) {
-      reporter.keep(absence.findingKey, now); // restored from an earlier run, with no new evidence
-      return;
+      return; // restored from an earlier run, with no new evidence
     }
     reporter.report(
         new Detection(
@@ -209,9 +251,9 @@ public final class AbsenceRule implements Rule {
         now);
   }
 
-  private Absence begin(Node node) {
+  private Absence begin(Node node, long now) {
     // The finding of an earlier crash or freeze may still be open for alerting.
-    reporter.expire(node.findingKey(SILENT));
+    recurrences.resolveIfSingle(node.findingKey(SILENT), now);
     long lastSeenAt = node.activity().lastSeenAt();
     // A member of an idle cluster may have sent its last span hours before it was lost.
     long since =

@@ -6,7 +6,10 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -16,6 +19,7 @@ import io.meshspan.diagnosis.topology.contact.Contact;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,6 +54,9 @@ public final class ClockRule implements Rule {
 
   private static final int MAX_VIOLATIONS = 512;
 
+  /** The criterion of a finding that only the age of spans has shown. */
+  private static final String AGE = "age";
+
   private final Nodes nodes;
   private final Reporter reporter;
   private final Deque<Violation> violations = new ArrayDeque<>();
@@ -58,6 +65,10 @@ public final class ClockRule implements Rule {
   private final Map<Node, Map<Peer, Contact>> inOrder = new HashMap<>();
 
   private final Map<Node, Long> provenAt = new HashMap<>();
+
+  /** The open findings that contacts have shown, by the node whose contacts can end them. */
+  private final Map<Node, FindingReport> alerting = new HashMap<>();
+
   private int fresh;
 
   /** A contact that shows that one clock is behind the other by at least the skew. */
@@ -105,7 +116,7 @@ public final class ClockRule implements Rule {
       add(new Violation(contact.to(), contact.from(), early, contact));
     } else if (late > Math.max(tolerance(), SECOND)) {
       add(new Violation(contact.from(), contact.to(), late, contact));
-    } else if (!inOrder.isEmpty()) {
+    } else if (!inOrder.isEmpty() || !alerting.isEmpty()) {
       remember(contact.from(), new Peer(contact.to(), false), contact);
       remember(contact.to(), new Peer(contact.from(), true), contact);
     }
@@ -122,10 +133,22 @@ public final class ClockRule implements Rule {
   }
 
   private void remember(Node node, Peer peer, Contact contact) {
+    FindingReport open = alerting.get(node);
+    if (open != null && couldHaveShown(open, peer, contact)) {
+      long at = contact.child().arrivedAt();
+      reporter.answer(open.findingKey(), Health.healthy(at), at);
+    }
     Map<Peer, Contact> known = inOrder.get(node);
     if (known != null && (known.size() < MAX_VIOLATIONS || known.containsKey(peer))) {
       known.put(peer, contact);
     }
+  }
+
+  /** A wrong clock may show in only one direction, and only in calls. */
+  private static boolean couldHaveShown(FindingReport open, Peer peer, Contact contact) {
+    return open.evidence().stream()
+        .filter(span -> span.node().equals(open.subjects().get(0).text()) == peer.isParent())
+        .anyMatch(span -> contact.isCall() || span.name().equals(contact.child().name()));
   }
 
   @Override
@@ -142,6 +165,32 @@ public final class ClockRule implements Rule {
     fresh = 0;
     provenAt.values().removeIf(at -> now - at > WINDOW);
     reportAgeOffsets(now);
+    alerting.clear();
+    reporter.verify(
+        KIND,
+        open ->
+            open.cites(SpanNames.REPLICATION_PEER_STATUS)
+                ? Health.UNKNOWN
+                : nodes.healthOf(open, node -> healthOf(open, node), now),
+        now);
+  }
+
+  private Health healthOf(FindingReport open, Node node) {
+    if (open.criteria().isEmpty()) {
+      alerting.put(node, open);
+      return Health.UNKNOWN;
+    }
+    boolean isInStep =
+        node.hasPeers()
+            && node.sampleOfPeers().stream()
+                .allMatch(peer -> Math.abs(ageOf(peer) - ageOf(node)) < MINUTE / 2);
+    return node.isUp() && (isInStep || ageOf(node) == 0)
+        ? Health.healthy(node.activity().lastSeenAt())
+        : Health.UNKNOWN;
+  }
+
+  private long ageOf(Node node) {
+    return nodes.ageOffsets().getOrDefault(node, 0L);
   }
 
   private void explainViolations(long now) {
@@ -249,7 +298,11 @@ public final class ClockRule implements Rule {
    * Collector is the cause.
    */
   private void reportAgeOffsets(long now) {
-    if (2 * nodes.ageOffsets().size() >= nodes.all().size()) {
+    if (nodes.ageOffsets().isEmpty()
+        || 2L * nodes.ageOffsets().size()
+            >= nodes.all().stream()
+                .filter(each -> each.isSending(now) || ageOf(each) != 0)
+                .count()) {
       return;
     }
     nodes
@@ -269,7 +322,8 @@ public final class ClockRule implements Rule {
                         now,
                         now,
                         sentence.with(node, Duration.ofNanos(Math.abs(age))),
-                        node.lastSpan().stream().toList()),
+                        node.lastSpan().stream().toList(),
+                        List.of(Criterion.of(node.name(), AGE))),
                     now);
               }
             });

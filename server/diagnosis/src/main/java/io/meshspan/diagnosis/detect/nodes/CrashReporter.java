@@ -1,8 +1,10 @@
 package io.meshspan.diagnosis.detect.nodes;
 
+import static io.meshspan.diagnosis.detect.nodes.Recurrences.MIN_LOOP;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import io.meshspan.diagnosis.detect.nodes.Recurrences.Series;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -12,9 +14,7 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Restart;
 import io.meshspan.model.names.KindNames;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Reports processes that were replaced without announcing a stop. A crash loop is one incident. */
 final class CrashReporter {
@@ -26,19 +26,12 @@ final class CrashReporter {
   /** Alertmanager's default group_wait: it notifies nobody of an alert that ends sooner. */
   private static final long NOTICED_OUTAGE = 30 * SECOND;
 
-  /** Kubernetes waits up to five minutes before it restarts a container that keeps crashing. */
-  private static final long LOOP = 6 * MINUTE;
-
-  /** Two restarts may be two deployments. */
-  private static final int MIN_LOOP = 3;
-
   private final Reporter reporter;
-  private final Map<Node, Series> byNode = new HashMap<>();
+  private final Recurrences recurrences;
 
-  private record Series(int count, long from, long lastAt) {}
-
-  CrashReporter(Reporter reporter) {
+  CrashReporter(Reporter reporter, Recurrences recurrences) {
     this.reporter = reporter;
+    this.recurrences = recurrences;
   }
 
   /**
@@ -49,14 +42,10 @@ final class CrashReporter {
   void add(Restart restart, long since, boolean isConfirmedByPeer, long now) {
     Node node = restart.node();
     if (restart.kind() == Restart.Kind.DISPROVED) {
-      byNode.remove(node);
+      recurrences.forget(node.findingKey(KIND));
       reporter.withdraw(node.findingKey(KIND), since);
     } else if (restart.kind() != Restart.Kind.ROLLOUT) {
-      Series series =
-          byNode.merge(
-              node,
-              new Series(1, since, now),
-              (old, one) -> new Series(old.count() + 1, old.from(), now));
+      Series series = recurrences.add(node.findingKey(KIND), since, restart.until(), now);
       if (restart.kind() != Restart.Kind.PROBABLY_ROLLOUT || series.count() >= MIN_LOOP) {
         report(restart, series, since, isConfirmedByPeer, now);
       }
@@ -77,8 +66,7 @@ final class CrashReporter {
                 .with(node, Duration.ofNanos(until - since));
     Confidence inferred = isLoop || isConfirmedByPeer ? Confidence.VERY_LIKELY : Confidence.LIKELY;
     Confidence confidence = isCrash ? Confidence.CERTAIN : inferred;
-    boolean wasNoticed = !isLoop && wasNoticed(node, since, until, confidence);
-    reporter.report(
+    recurrences.report(
         new Detection(
             node.findingKey(KIND),
             confidence,
@@ -86,11 +74,9 @@ final class CrashReporter {
             until,
             statement,
             List.of(restart.evidence())),
-        isLoop ? LOOP : KEEP_OPEN,
+        series,
+        wasNoticed(node, since, until, confidence) ? 0 : KEEP_OPEN,
         now);
-    if (wasNoticed) {
-      reporter.expire(node.findingKey(KIND));
-    }
   }
 
   /**
@@ -105,9 +91,5 @@ final class CrashReporter {
             .filter(
                 open -> open.confidence() != Confidence.LIKELY || confidence == Confidence.LIKELY)
             .isPresent();
-  }
-
-  void expire(long now) {
-    byNode.values().removeIf(series -> now - series.lastAt() > 2 * LOOP);
   }
 }

@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.detect.nodes.Absence.SILENT;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -19,15 +20,21 @@ final class GapClassifier {
   /** The spans that reveal a gap's cause arrive within this time after it. */
   private static final long FIRST_BATCHES = SECOND;
 
-  private final Reporter reporter;
+  /** A node that measures its pauses reports one with its next batch at the latest. */
+  private static final long NEXT_BATCH = 6 * SECOND;
 
-  GapClassifier(Reporter reporter) {
+  private final Reporter reporter;
+  private final Recurrences recurrences;
+
+  GapClassifier(Reporter reporter, Recurrences recurrences) {
+    this.recurrences = recurrences;
     this.reporter = reporter;
   }
 
   /** Called with each evaluation, while late spans may still fill the gap. */
   void explain(Node node, Absence absence, long now) {
-    if (absence.isFinal || now - absence.gap.returnedAt() < FIRST_BATCHES) {
+    long wait = node.measuresPauses() && !absence.gap.isFilled() ? NEXT_BATCH : FIRST_BATCHES;
+    if (absence.isFinal || now - absence.gap.returnedAt() < wait) {
       return;
     }
     if (absence.gap.isFilled()) {
@@ -50,6 +57,13 @@ final class GapClassifier {
   /** Classifies a gap after which the same process, or an indistinguishable one, is back. */
   private void classify(Node node, Absence absence, long now) {
     Gap gap = absence.gap;
+    if (node.measuresPauses()) { // and has reported none
+      if (absence.isReported) {
+        String kind = absence.kind.equals(PAUSE) ? SILENT : absence.kind;
+        reportOver(node, absence, kind, silenceOf(node, gap), Confidence.LIKELY, now);
+      }
+      return;
+    }
     gap.coveringSpans().forEach(span -> absence.evidence.add(0, SpanRef.of(span, node.name())));
     gap.delayedCall().ifPresent(call -> absence.evidence.add(0, call));
     // A delayed or unanswered call counts twice: with the silence, it makes a freeze very likely.
@@ -67,21 +81,24 @@ final class GapClassifier {
       // It was not reported as missing: it is a replica, or its peers were silent too.
       if (indications > 1 && gap.isLong()) {
         absence.isReported = true;
-        reporter.report(detection(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), now);
+        recurrences.report(
+            detection(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence), FindingLog.HOLD, now);
       }
     } else if (indications > 0 && !(absence.kind.equals(KILL) && gap.coveringSpans().isEmpty())) {
       reportOver(node, absence, PAUSE, Sentence.WAS_FROZEN, confidence, now);
     } else {
-      boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
-      Sentence sentence = isUnsampled ? Sentence.WAS_UNSAMPLED : Sentence.WAS_SILENT;
-      reportOver(node, absence, absence.kind, sentence, Confidence.LIKELY, now);
+      reportOver(node, absence, absence.kind, silenceOf(node, gap), Confidence.LIKELY, now);
     }
+  }
+
+  private static Sentence silenceOf(Node node, Gap gap) {
+    boolean isUnsampled = node.activity().samplingReducedAt() >= gap.returnedAt();
+    return isUnsampled ? Sentence.WAS_UNSAMPLED : Sentence.WAS_SILENT;
   }
 
   private void reportOver(
       Node node, Absence absence, String kind, Sentence sentence, Confidence confidence, long now) {
-    reporter.report(detection(node, absence, kind, sentence, confidence), now);
-    reporter.expire(absence.findingKey);
+    recurrences.report(detection(node, absence, kind, sentence, confidence), 0, now);
   }
 
   private static Detection detection(

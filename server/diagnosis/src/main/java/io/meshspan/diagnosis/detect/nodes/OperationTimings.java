@@ -1,5 +1,8 @@
 package io.meshspan.diagnosis.detect.nodes;
 
+import static io.meshspan.diagnosis.support.Times.SECOND;
+
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.store.model.Span;
@@ -94,6 +97,17 @@ final class OperationTimings {
       evidence.add(
           new SpanRef(span.traceId(), Optional.of(span.spanId()), span.name(), node.name(), nanos));
     }
+  }
+
+  /** Compares its latest operations with the threshold from before a fault. */
+  Health health(long threshold, long now) {
+    if (count == 0 || threshold == Long.MAX_VALUE) {
+      return Health.UNKNOWN;
+    } else if (latest[(int) ((count - 1) % latest.length)] <= (float) threshold) {
+      return Health.healthy(lastAt);
+    }
+    boolean isSlow = Math.min(latest[0], Math.min(latest[1], latest[2])) > (float) threshold;
+    return isSlow && now - lastAt < SECOND ? Health.FAULTY : Health.UNKNOWN;
   }
 
   /**

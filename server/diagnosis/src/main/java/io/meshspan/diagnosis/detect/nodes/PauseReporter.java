@@ -48,10 +48,12 @@ public final class PauseReporter {
   private static final int MAX_RECENT = 128;
 
   private final Reporter reporter;
+  private final Recurrences recurrences;
   private final Map<Node, Deque<Span>> recent = new HashMap<>();
   private final Map<Node, Span> pending = new LinkedHashMap<>();
 
-  PauseReporter(Reporter reporter) {
+  PauseReporter(Reporter reporter, Recurrences recurrences) {
+    this.recurrences = recurrences;
     this.reporter = reporter;
   }
 
@@ -100,7 +102,7 @@ public final class PauseReporter {
     if (wasMissed || lengthOf(pause) >= minPause()) {
       // The finding of an absence stays open just long enough to get notes of what the node lacked.
       long since = wasMissed ? absence.since : pause.startEpochNanos();
-      reporter.report(
+      recurrences.report(
           detection(node, since, paused, List.of(pause)), wasMissed ? 8 * SECOND : HOLD, now);
     } else if (series.size() > 1 && total >= Math.max(minPause(), WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();

@@ -4,17 +4,26 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingLog;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.node.Node;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Compares one node's durations of an operation with those of its peers. */
 final class PeerComparison {
@@ -30,15 +39,41 @@ final class PeerComparison {
     this.name = name;
   }
 
-  /**
-   * Adds a node. If it was slow in an earlier run of the backend, its baseline comes from its
-   * peers.
-   */
-  OperationTimings add(Node node, boolean wasSlow, long now) {
+  /** Adds a node. If it has an open finding, its threshold comes from that, or from its peers. */
+  OperationTimings add(Node node, Optional<FindingReport> open, long now) {
     OperationTimings timings = new OperationTimings(node, this, now);
-    timings.isReported = wasSlow;
+    timings.isReported = open.isPresent();
+    open.ifPresent(each -> timings.slowAbove = thresholdIn(each, timings));
     all.add(timings);
     return timings;
+  }
+
+  private static long thresholdIn(FindingReport open, OperationTimings own) {
+    return open.criteria().stream()
+        .filter(each -> each.name().equals(own.operation.name))
+        .mapToLong(each -> Long.parseLong(each.value()))
+        .findAny()
+        .orElse(own.slowAbove);
+  }
+
+  /**
+   * The node has recovered if one of its slow operations has, since another may never be called
+   * again. Those that stay slow renew the finding.
+   *
+   * @param timings of a node, by operation; null if there are none
+   */
+  static Health healthOf(FindingReport open, Function<String, OperationTimings> timings, long now) {
+    List<Health> all =
+        Stream.concat(
+                open.criteria().stream().map(Criterion::name),
+                open.evidence().stream().map(SpanRef::name))
+            .map(timings)
+            .filter(Objects::nonNull)
+            .map(own -> own.health(thresholdIn(open, own), now))
+            .toList();
+    return all.contains(Health.FAULTY)
+        ? Health.FAULTY
+        : all.stream().max(Comparator.comparingLong(Health::observedAt)).orElse(Health.UNKNOWN);
   }
 
   /**
@@ -121,7 +156,8 @@ final class PeerComparison {
             own.streakStart,
             own.lastEnd,
             new Statement(template, key -> values.getOrDefault(key, "{" + key + "}")),
-            own.evidence),
+            own.evidence,
+            List.of(new Criterion(own.node.name(), name, "" + own.slowAbove, true))),
         Math.max(FindingLog.HOLD, own.isReported ? Math.min(8 * own.interval, 10 * MINUTE) : 0),
         now);
   }

@@ -7,10 +7,13 @@ import io.meshspan.diagnosis.detect.SpanRule;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.RaftStatuses;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds a member on which an operation from the registry is slower than on its peers and than in
@@ -32,6 +36,7 @@ public final class SlowMemberRule implements SpanRule {
 
   private static final long RARE = 5 * SECOND;
 
+  private final Nodes nodes;
   private final Reporter reporter;
   private final FindingKind kind;
   private final Evidence evidence;
@@ -41,7 +46,8 @@ public final class SlowMemberRule implements SpanRule {
   private final Set<OperationTimings> slow = new LinkedHashSet<>();
   private long cleanedAt;
 
-  public SlowMemberRule(Reporter reporter, FindingKind kind, Evidence evidence) {
+  public SlowMemberRule(Nodes nodes, Reporter reporter, FindingKind kind, Evidence evidence) {
+    this.nodes = nodes;
     this.reporter = reporter;
     this.kind = kind;
     this.evidence = evidence;
@@ -70,7 +76,7 @@ public final class SlowMemberRule implements SpanRule {
       own =
           byMesh
               .computeIfAbsent(node.mesh(), any -> new PeerComparison(evidence.span()))
-              .add(node, reporter.isOpen(node.findingKey(kind.name())), now);
+              .add(node, reporter.find(node.findingKey(kind.name())), now);
       byNode.put(node, own);
     }
     if (own.operation.prepare(own) && own.add(span, (long) value, minSlowdown(), now)) {
@@ -87,14 +93,31 @@ public final class SlowMemberRule implements SpanRule {
   public void evaluate(long now) {
     slow.stream().filter(own -> own.streak > 0).forEach(own -> compare(own, now));
     slow.clear();
+    reporter.verify(kind.name(), open -> healthOf(open, now), now);
     if (now - cleanedAt > MINUTE) {
       cleanedAt = now;
-      byNode.values().stream()
-          .filter(each -> each.node.isRetired())
-          .forEach(each -> each.operation.remove(each));
-      byNode.keySet().removeIf(Node::isRetired);
-      byMesh.values().removeIf(PeerComparison::isEmpty);
+      forget(Node::isRetired);
     }
+  }
+
+  private Health healthOf(FindingReport open, long now) {
+    return !open.cites(evidence.span())
+        ? Health.UNKNOWN
+        : nodes.healthOf(
+            open, node -> PeerComparison.healthOf(open, any -> byNode.get(node), now), now);
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    forget(node -> node.findingKey(kind.name()).equals(accepted.findingKey()));
+  }
+
+  private void forget(Predicate<Node> isChosen) {
+    byNode.values().stream()
+        .filter(each -> isChosen.test(each.node))
+        .forEach(each -> each.operation.remove(each));
+    byNode.keySet().removeIf(isChosen);
+    byMesh.values().removeIf(PeerComparison::isEmpty);
   }
 
   private void compare(OperationTimings own, long now) {

@@ -6,11 +6,15 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.HashMap;
@@ -42,6 +46,7 @@ public final class SlowReplicaRule implements Rule {
 
   private static final long IDLE = 30 * MINUTE;
 
+  private final Nodes nodes;
   private final Reporter reporter;
   private final Set<String> ownSpans;
   private final BoundedMap<Key, Replica> replicas;
@@ -64,7 +69,8 @@ public final class SlowReplicaRule implements Rule {
     }
   }
 
-  public SlowReplicaRule(Reporter reporter, Runnable onActiveDropped) {
+  public SlowReplicaRule(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
+    this.nodes = nodes;
     this.reporter = reporter;
     this.ownSpans = ownSpans(reporter.kinds());
     this.replicas =
@@ -126,7 +132,7 @@ public final class SlowReplicaRule implements Rule {
                 new Operation(
                     new PeerComparison(name), new DecayingHistogram(), new ReplicaTraffic.Total()));
     return new Replica(
-        operation.peers().add(node, reporter.isOpen(node.findingKey(KIND)), now),
+        operation.peers().add(node, reporter.find(node.findingKey(KIND)), now),
         operation,
         new ReplicaTraffic(operation.requests()),
         now);
@@ -149,13 +155,33 @@ public final class SlowReplicaRule implements Rule {
   public void evaluate(long now) {
     slow.stream().filter(each -> each.timings().streak > 0).forEach(each -> compare(each, now));
     slow.clear();
+    reporter.verify(KIND, open -> healthOf(open, now), now);
     if (now - cleanedAt > MINUTE) {
       cleanedAt = now;
-      Predicate<Replica> isIdle =
-          each -> each.timings().node.isRetired() || now - each.timings().lastAt > IDLE;
-      replicas.values().stream().filter(isIdle).forEach(this::remove);
-      replicas.values().removeIf(isIdle);
+      forget(each -> each.timings().node.isRetired() || now - each.timings().lastAt > IDLE);
     }
+  }
+
+  private Health healthOf(FindingReport open, long now) {
+    return open.cites(SpanNames.REPLICATION_PEER_STATUS)
+        ? Health.UNKNOWN
+        : nodes.healthOf(
+            open, node -> PeerComparison.healthOf(open, name -> timings(node, name), now), now);
+  }
+
+  private OperationTimings timings(Node node, String operation) {
+    Replica replica = replicas.get(new Key(node, operation));
+    return replica == null ? null : replica.timings();
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    forget(each -> each.timings().node.findingKey(KIND).equals(accepted.findingKey()));
+  }
+
+  private void forget(Predicate<Replica> isChosen) {
+    replicas.values().stream().filter(isChosen).forEach(this::remove);
+    replicas.values().removeIf(isChosen);
   }
 
   private void compare(Replica replica, long now) {

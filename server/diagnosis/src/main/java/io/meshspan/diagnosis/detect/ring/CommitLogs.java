@@ -15,6 +15,7 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.ring.RingStatus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,11 +45,13 @@ final class CommitLogs {
   /** After a sync of this length, the next write will wait. */
   private static final long HANG = 30 * SECOND;
 
+  private final Ring ring;
   private final Reporter reporter;
   private final Map<Node, Episode<RingNode>> episodes = new HashMap<>();
   private final Map<Node, RingNode> lastStalls = new HashMap<>();
 
-  CommitLogs(Reporter reporter) {
+  CommitLogs(Ring ring, Reporter reporter) {
+    this.ring = ring;
     this.reporter = reporter;
   }
 
@@ -76,7 +79,7 @@ final class CommitLogs {
     }
     episode.add(node, span.end(), (double) status.syncTime(), BLOCKED);
     RingStatus worst = episode.worst().status();
-    if (worst.isSyncStalled() || episode.hasLasted(BLOCKED)) {
+    if (worst.isSyncStalled() || episode.hasLasted(BLOCKED) || reporter.isOpen(key)) {
       Sentence sentence =
           worst.isSyncStalled() ? Sentence.SYNC_STALLS : Sentence.SYNC_BLOCKS_WRITES;
       reporter.report(
@@ -98,7 +101,14 @@ final class CommitLogs {
     return growth > 0 && later.latest().end() - earlier.latest().end() < later.status().syncTime();
   }
 
-  void expire(long now) {
+  void evaluate(long now) {
+    // A status that shows the fault has renewed the finding.
+    ring.verify(
+        reporter,
+        KindNames.SLOW_DISK,
+        SpanNames.REPLICATION_RING_STATUS,
+        open -> ring.healthByPeers(open, each -> each.isServing(now)),
+        now);
     lastStalls.values().removeIf(each -> now - each.latest().at() > REPEAT);
     episodes.values().removeIf(each -> now - each.latest().latest().at() > KEEP_OPEN);
   }

@@ -1,9 +1,11 @@
 package io.meshspan.diagnosis.detect.ring;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.model.names.AttributeNames.MESH_PEER_ID;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -13,6 +15,7 @@ import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.EventNames;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Event;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -77,6 +80,29 @@ final class FlappingNodes {
         peer.ifPresent(node -> evaluate(node, now));
       }
     }
+    ring.verify(
+        reporter,
+        KindNames.FLAPPING_NODE,
+        SpanNames.MESH_NODE_DISCOVERY,
+        open ->
+            ring.find(open.subjects().get(0).text())
+                .map(peer -> healthOf(peer, now))
+                .orElse(Health.UNKNOWN),
+        now);
+  }
+
+  /** It has recovered once it has been seen serving for half the window, and nobody has lost it. */
+  private Health healthOf(RingNode peer, long now) {
+    long lostAt =
+        losses.entrySet().stream()
+            .filter(each -> each.getKey().peer().equals(peer.name()))
+            .mapToLong(each -> each.getValue().getLast().at())
+            .max()
+            .orElse(NEVER);
+    boolean isSteady = now - Math.max(lostAt, peer.node().steadyAt()) > WINDOW / 2;
+    return isSteady && peer.isServing(now) && ring.serving(now).size() > 1
+        ? Health.recovered(peer.latest().at())
+        : Health.UNKNOWN;
   }
 
   private void evaluate(RingNode peer, long now) {
@@ -107,7 +133,7 @@ final class FlappingNodes {
               last,
               statement,
               fewest.stream().map(ReceivedSpan::ref).toList()),
-          WINDOW / 2,
+          WINDOW,
           now);
     }
   }

@@ -2,12 +2,16 @@ package io.meshspan.diagnosis.detect.ring;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.topology.Place;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,20 @@ final class LostQuorums {
       ring.servingByDatacenter(now).values().forEach(nodes -> evaluate(nodes, now));
     }
     findings.endUnseen();
+    ring.verify(
+        reporter,
+        KindNames.LOST_QUORUM,
+        SpanNames.REPLICATION_RING_STATUS,
+        open -> healthOf(open, now),
+        now);
+  }
+
+  private Health healthOf(FindingReport open, long now) {
+    List<RingNode> nodes =
+        ring.servingByDatacenter(now).getOrDefault(open.subjects().get(0).text(), List.of());
+    return unavailableForMost(nodes).isEmpty()
+        ? Health.ofAll(nodes.stream().map(each -> Health.healthy(each.latest().at())))
+        : Health.FAULTY;
   }
 
   private void evaluate(List<RingNode> datacenter, long now) {

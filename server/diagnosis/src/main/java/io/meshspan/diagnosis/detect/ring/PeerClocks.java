@@ -4,10 +4,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,13 +77,29 @@ final class PeerClocks {
         report(suspect, own, now);
       }
     }
+    ring.verify(
+        reporter,
+        KindNames.CLOCK_SKEW,
+        SpanNames.REPLICATION_PEER_STATUS,
+        open -> {
+          boolean isSuspect =
+              suspects.keySet().stream()
+                  .anyMatch(
+                      each ->
+                          keyOf(each).equals(open.findingKey())
+                              && suspects.get(each).stream()
+                                  .anyMatch(
+                                      pair -> now - leads.get(pair).latest.span().at() <= WAIT));
+          return isSuspect ? Health.UNKNOWN : ring.healthByPeers(open, each -> each.isServing(now));
+        },
+        now);
   }
 
   private FindingKey keyOf(Suspect suspect) {
     return ring.keyOf(KindNames.CLOCK_SKEW, suspect.node);
   }
 
-  /** Times are the backend's, since those of the spans may be wrong. */
+  /** Times are by the clock of a node that is not suspected, or else the backend's. */
   private void report(Suspect suspect, List<Lead> own, long now) {
     List<PeerReport> reports = own.stream().map(Lead::latest).toList();
     long since = own.stream().mapToLong(Lead::firstAt).min().orElseThrow();
@@ -89,13 +107,17 @@ final class PeerClocks {
     boolean isCorroborated = own.size() > 1;
     if (now - until <= WAIT && until - since >= (isCorroborated ? WAIT : WINDOW)) {
       long skew = reports.stream().mapToLong(each -> each.status().clockLead()).min().orElseThrow();
+      long shift =
+          ring.find(suspect.otherIn(own.get(0)))
+              .map(other -> other.node().activity().spanTime(now) - now)
+              .orElse(0L);
       Sentence sentence = suspect.isAhead ? Sentence.CLOCK_AHEAD : Sentence.CLOCK_BEHIND;
       reporter.report(
           new Detection(
               keyOf(suspect),
               isCorroborated ? Confidence.VERY_LIKELY : Confidence.POSSIBLE,
-              since,
-              until,
+              since + shift,
+              until + shift,
               sentence.with(
                   suspect.node,
                   Duration.ofNanos(skew),

@@ -1,7 +1,10 @@
 package io.meshspan.diagnosis.detect.ring;
 
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
+import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Figure;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -133,6 +137,45 @@ public final class Ring {
         Vitals.Type.RING,
         nodes.values().stream().map(RingNode::node).toList(),
         List.of(figure));
+  }
+
+  /** Answers for the open findings of a kind in this ring that spans of one name have shown. */
+  void verify(
+      Reporter reporter,
+      String kind,
+      String span,
+      Function<FindingReport, Health> check,
+      long now) {
+    reporter.verify(
+        kind,
+        open -> open.mesh().equals(mesh) && open.cites(span) ? check.apply(open) : Health.UNKNOWN,
+        now);
+  }
+
+  /**
+   * Peers report a fault only while it lasts. Their silence shows its end if those that reported it
+   * are serving, and reach the finding's nodes.
+   */
+  Health healthByPeers(FindingReport open, Predicate<RingNode> canObserve) {
+    List<RingNode> observers =
+        open.evidence().stream()
+            .flatMap(each -> find(each.node()).stream())
+            .filter(canObserve)
+            .toList();
+    boolean isReached =
+        observers.stream()
+            .allMatch(
+                each ->
+                    open.findingKey()
+                        .nodes()
+                        .allMatch(name -> each.status().opinionOf(name) == PeerOpinion.UP));
+    return isReached
+        ? Health.ofAll(observers.stream().map(each -> Health.healthy(each.latest().at())))
+        : Health.UNKNOWN;
+  }
+
+  int size() {
+    return nodes.size();
   }
 
   FindingKey keyOf(String kind, String node) {

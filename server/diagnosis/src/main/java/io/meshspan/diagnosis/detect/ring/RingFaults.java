@@ -26,7 +26,7 @@ public final class RingFaults {
   public RingFaults(MeshId mesh, Reporter reporter, Function<Ring, RingObserver> observers) {
     ring = new Ring(mesh);
     reachability = new Reachability(ring);
-    commitLogs = new CommitLogs(reporter);
+    commitLogs = new CommitLogs(ring, reporter);
     clocks = new PeerClocks(ring, reporter);
     slowPeers = new SlowPeers(ring, reporter);
     flaps = new FlappingNodes(ring, reporter);
@@ -66,7 +66,7 @@ public final class RingFaults {
   public void evaluate(long now) {
     ring.removeRetired();
     reachability.evaluate(now);
-    commitLogs.expire(now);
+    commitLogs.evaluate(now);
     clocks.evaluate(now);
     slowPeers.evaluate(now);
     flaps.evaluate(now);

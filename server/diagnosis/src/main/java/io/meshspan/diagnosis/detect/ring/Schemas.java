@@ -3,12 +3,14 @@ package io.meshspan.diagnosis.detect.ring;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.ring.RingStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -19,10 +21,12 @@ final class Schemas {
   private static final long CHANGING = 2 * SECOND;
 
   private final Ring ring;
+  private final Reporter reporter;
   private final SustainedFindings findings;
 
   Schemas(Ring ring, Reporter reporter) {
     this.ring = ring;
+    this.reporter = reporter;
     findings = new SustainedFindings(reporter);
   }
 
@@ -32,6 +36,29 @@ final class Schemas {
       compare(now);
     }
     findings.endUnseen();
+    ring.verify(
+        reporter,
+        KindNames.SCHEMA_DISAGREEMENT,
+        SpanNames.REPLICATION_RING_STATUS,
+        open ->
+            ring.find(open.subjects().get(0).text())
+                .filter(node -> node.isServing(now) && !node.status().schemaVersion().isEmpty())
+                .map(node -> healthOf(node, now))
+                .orElse(Health.UNKNOWN),
+        now);
+  }
+
+  /** Only agreement with most of the ring counts: the nodes with the other schema may be away. */
+  private Health healthOf(RingNode node, long now) {
+    List<RingNode> serving = ring.serving(now);
+    long agreeing =
+        serving.stream()
+            .filter(each -> each.status().schemaVersion().equals(node.status().schemaVersion()))
+            .count();
+    if (agreeing > 1 && 2 * agreeing >= ring.size() && 2 * agreeing > serving.size()) {
+      return Health.healthy(node.latest().at());
+    }
+    return agreeing < serving.size() ? Health.FAULTY : Health.UNKNOWN;
   }
 
   private void compare(long now) {

@@ -6,12 +6,15 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -80,12 +83,32 @@ final class SlowPeers {
   void evaluate(long now) {
     updated.forEach((peer, datacenter) -> evaluate(peer, datacenter, now));
     updated.clear();
+    for (String kind : List.of(KindNames.SLOW_REPLICA, KindNames.DELAY)) {
+      ring.verify(
+          reporter, kind, SpanNames.REPLICATION_PEER_STATUS, open -> healthOf(open, now), now);
+    }
     if (Math.abs(now - expiredAt) >= WINDOW / 2) {
       expiredAt = now;
       byPeer.values().removeIf(each -> each.expire(now));
       pairs = byPeer.values().stream().mapToInt(LateAnswers::observerCount).sum();
       history.forgetNodesOutside(ring);
     }
+  }
+
+  /** Late answers are no recovery, even if the other nodes have become as slow. */
+  private Health healthOf(FindingReport open, long now) {
+    int minWitnesses = open.confidence() == Confidence.VERY_LIKELY ? 2 : 1;
+    boolean isLate =
+        open.findingKey()
+            .nodes()
+            .map(byPeer::get)
+            .allMatch(
+                late ->
+                    late != null
+                        && late.witnesses(MIN_SLOW_SECONDS / 2, now).size() >= minWitnesses);
+    return isLate || !open.findingKey().nodes().allMatch(name -> isComparable(name, now))
+        ? Health.UNKNOWN
+        : ring.healthByPeers(open, each -> each.isSettled(now));
   }
 
   private void evaluate(String peer, String datacenter, long now) {
@@ -120,7 +143,7 @@ final class SlowPeers {
   private boolean hasAlert(String node) {
     return reporter
         .find(ring.keyOf(KindNames.SLOW_REPLICA, node))
-        .filter(open -> open.confidence() != Confidence.POSSIBLE)
+        .filter(open -> open.confidence() == Confidence.VERY_LIKELY)
         .isPresent();
   }
 

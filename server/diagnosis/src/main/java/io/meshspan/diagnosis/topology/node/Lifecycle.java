@@ -142,10 +142,28 @@ final class Lifecycle {
       return NodeState.DOWN;
     }
     long lastSeenAt = node.activity().lastSeenAt();
-    boolean isReplaced = node.service().joinedAt() > lastSeenAt;
+
     boolean isScaledDown =
         now - lastSeenAt > REPLICA_TIMEOUT && !isLongLived() && hasSendingPeer(now);
-    return !node.isMember() && (isReplaced || isScaledDown) ? NodeState.LEFT : state;
+    return !node.isMember() && (isReplaced() || isScaledDown) ? NodeState.LEFT : state;
+  }
+
+  /** Peers that restart under new names replace only themselves, so the replicas are counted. */
+  boolean isReplaced() {
+    long lastSeenAt = node.activity().lastSeenAt();
+    long joinedAt = node.service().joinedAt();
+    if (joinedAt <= lastSeenAt) {
+      return false;
+    }
+    int vacancies = 0;
+    for (Node each : node.service().nodes()) {
+      NodeActivity its = each.activity();
+      boolean ranWithIt =
+          its.firstSeenAt() < lastSeenAt - STARTUP
+              && its.lastSeenAt() > lastSeenAt - its.silenceLimit(true);
+      vacancies += (ranWithIt ? 1 : 0) - (each.isUp() && its.lastSeenAt() >= joinedAt ? 1 : 0);
+    }
+    return vacancies <= 0 || stoppedAt != NEVER;
   }
 
   /** A server on a host of its own is not scaled down without announcing it. */

@@ -14,6 +14,7 @@ import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import io.meshspan.store.node.Workload;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +58,7 @@ public final class Node {
   private boolean isRetired;
   private boolean isReplacedPlaceholder;
   private boolean sharesSpanIds;
+  private boolean measuresPauses;
   private boolean hasOnlyMessagingSpans = true;
   private long dueAt = NEVER;
   private Span lastSpan; // null before the first
@@ -140,6 +142,15 @@ public final class Node {
 
   public void onSharedSpanId() {
     sharesSpanIds = true;
+  }
+
+  /** Whether it has reported a pause, or has the agent, which would. */
+  public boolean measuresPauses() {
+    return measuresPauses;
+  }
+
+  public void onPausesMeasured() {
+    measuresPauses = true;
   }
 
   public NodeKey key() {
@@ -421,6 +432,22 @@ public final class Node {
   /** When it was last missing. */
   public long missingAt() {
     return lifecycle.missingAt();
+  }
+
+  /** Whether it has left, and a new node of its service has taken its place. */
+  public boolean isReplaced() {
+    return state() == NodeState.LEFT && lifecycle.isReplaced();
+  }
+
+  /** For a replica that has stopped sending, the newest one that started around then or later. */
+  Optional<Node> successor(long now) {
+    long from =
+        Math.max(activity.firstSeenAt() + Lifecycle.STARTUP, activity.lastSeenAt() - MINUTE);
+    return isMember || isSending(now)
+        ? Optional.empty()
+        : service.nodes().stream()
+            .filter(each -> each.isUp() && each.activity.firstSeenAt() > from)
+            .max(Comparator.comparingInt(Node::number));
   }
 
   /** Returns true if the node is no longer tracked. */

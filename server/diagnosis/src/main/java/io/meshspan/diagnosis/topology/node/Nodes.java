@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Sources;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -59,6 +60,9 @@ public final class Nodes {
    * one.
    */
   private static final long MAX_GAP_TO_WAIT_FOR = 10 * SECOND;
+
+  /** A replica that has left and has no successor after this time was scaled down. */
+  private static final long REPLACEMENT = 90 * SECOND;
 
   /** The registry's spans with this ending report a state, whatever the node's load. */
   private static final String STATUS = "status";
@@ -148,6 +152,9 @@ public final class Nodes {
     }
     Node node = run.node;
     node.onSpanOf(run);
+    if (sender.age.offset() != 0 || !ageOffsets.isEmpty()) {
+      recordAgeOffset(node, sender.age.offset());
+    }
     if (isTyped && RUNTIME_SPANS.contains(span.name())) {
       onRuntime(span, run, now);
       return node;
@@ -155,9 +162,7 @@ public final class Nodes {
     run.add(span, now);
     node.sentBy(sender.identity);
     node.add(span, true, now);
-    if (sender.age.offset() != 0 || !ageOffsets.isEmpty()) {
-      recordAgeOffset(node, sender.age.offset());
-    }
+
     if (isTyped) {
       onTyped(span, run, now);
     }
@@ -451,6 +456,34 @@ public final class Nodes {
         .or(() -> watched.index().named(mesh, name))
         .map(check)
         .orElseGet(() -> expected.hasSender(mesh, name) ? Health.UNKNOWN : Health.GONE);
+  }
+
+  /** Asks each node of a finding for its health, or the replica that has succeeded that node. */
+  public Health healthOf(FindingReport open, Function<Node, Health> check, long now) {
+    Function<Node, Health> orSuccessor =
+        node -> {
+          boolean isScaledDown =
+              !node.isMember()
+                  && node.state() == NodeState.LEFT
+                  && now - node.activity().lastSeenAt() > REPLACEMENT;
+          return node.successor(now)
+              .map(check)
+              .orElseGet(() -> isScaledDown ? Health.GONE : check.apply(node));
+        };
+    return Health.ofAll(
+        open.findingKey().nodes().map(name -> healthOf(open.mesh(), name, orSuccessor)));
+  }
+
+  /** Asks both ends of a finding about a link for its health. */
+  public Health healthOfLink(FindingReport open, Function<NodePair, Health> check) {
+    List<String> ends = open.findingKey().nodes().toList();
+    return ends.size() != 2
+        ? Health.UNKNOWN
+        : healthOf(
+            open.mesh(),
+            ends.get(0),
+            one ->
+                healthOf(open.mesh(), ends.get(1), other -> check.apply(NodePair.of(one, other))));
   }
 
   /** Whether a service's nodes are the members of a cluster. */

@@ -11,7 +11,7 @@ final class SendingProcess {
 
   final ProcessIdentity identity;
 
-  final SpanAge age = new SpanAge();
+  final SpanAge age;
 
   /** The runs of the nodes that its spans name, by id, if that differs from the resource's. */
   final Map<String, ProcessRun> named = new HashMap<>(2);
@@ -27,7 +27,8 @@ final class SendingProcess {
 
   private int typedSpans;
 
-  SendingProcess(ProcessIdentity identity, boolean isIgnored, long now) {
+  SendingProcess(ProcessIdentity identity, SpanAge ofService, boolean isIgnored, long now) {
+    this.age = new SpanAge(ofService);
     this.identity = identity;
     this.isIgnored = isIgnored;
     this.hostsOthers = identity.nodeId().isEmpty();

@@ -11,6 +11,7 @@ import io.meshspan.store.node.ProcessIdentity;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Assigns spans to the runs of nodes, by {@link ProcessIdentity}. */
 final class SendingProcesses {
@@ -23,6 +24,9 @@ final class SendingProcesses {
 
   /** A cache: computing an identity costs as much as diagnosing dozens of spans. */
   private final Map<Resource, ProcessIdentity> identities = new HashMap<>();
+
+  private final SpanAge ageOfAll = new SpanAge(null);
+  private final Map<String, SpanAge> ageByService = new HashMap<>();
 
   // Consecutive spans nearly always have the same resource.
   private Resource lastResource;
@@ -54,13 +58,19 @@ final class SendingProcesses {
       forgetEnded(now);
       if (identities.size() > Nodes.MAX_NODES) {
         identities.clear();
+        ageByService.clear();
       }
       lastResource = resource;
       lastSender =
           byIdentity.getOrAdd(
               identities.computeIfAbsent(resource, ProcessIdentity::of),
               identity ->
-                  new SendingProcess(identity, settings.ignoresService(identity.service()), now),
+                  new SendingProcess(
+                      identity,
+                      ageByService.computeIfAbsent(
+                          identity.service(), any -> new SpanAge(ageOfAll)),
+                      settings.ignoresService(identity.service()),
+                      now),
               now);
     }
     lastSender.lastSeenAt = now;
@@ -78,6 +88,12 @@ final class SendingProcesses {
       cleanedAt = now;
       byIdentity.values().removeIf(each -> now - each.lastSeenAt > HOUR && each.hasEnded());
       identities.values().removeIf(each -> byIdentity.get(each) == null);
+      ageByService
+          .keySet()
+          .retainAll(
+              byIdentity.values().stream()
+                  .map(each -> each.identity.service())
+                  .collect(Collectors.toSet()));
     }
   }
 

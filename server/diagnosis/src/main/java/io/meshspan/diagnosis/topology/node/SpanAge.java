@@ -22,6 +22,12 @@ final class SpanAge {
   /** A new age must stay constant for this long to become the normal one. */
   private static final long CONFIRMATION = 15 * SECOND;
 
+  /** Less time is enough if the age drifts by at most a quarter of it. */
+  private static final long QUICK_CONFIRMATION = 3 * SECOND;
+
+  /** The age of the wider group, such as a process's service; null for that of all spans. */
+  private final SpanAge group;
+
   /** The normal age, or 0 if it is small. Negative for spans from the future. */
   private long offset;
 
@@ -31,8 +37,16 @@ final class SpanAge {
   private long batchAt = NEVER;
   private long batchEnd;
 
+  SpanAge(SpanAge group) {
+    this.group = group;
+  }
+
   boolean isCurrent(long end, long now) {
     long age = now - Times.bounded(end);
+    if (group != null && group.isCurrent(end, now) && Math.abs(age - offset) >= USUAL) {
+      // A new or quiet process need not confirm the age that its group has.
+      offset = Math.abs(age - group.offset) < USUAL ? group.offset : offset;
+    }
     if (Math.abs(age) < USUAL && Math.abs(age - offset) >= USUAL) {
       offset = 0;
     }
@@ -54,10 +68,12 @@ final class SpanAge {
     if (batchAt == NEVER) {
       return;
     }
-    if (paceAt == NEVER || Math.abs((batchAt - batchEnd) - (paceAt - paceEnd)) > JITTER) {
+    long elapsed = batchAt - paceAt;
+    long drift = Math.abs(elapsed - (batchEnd - paceEnd));
+    if (paceAt == NEVER || drift > JITTER) {
       paceAt = batchAt;
       paceEnd = batchEnd;
-    } else if (batchAt - paceAt >= CONFIRMATION) {
+    } else if (elapsed >= CONFIRMATION || elapsed >= Math.max(QUICK_CONFIRMATION, 4 * drift)) {
       offset = batchAt - batchEnd;
     }
   }
