@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingMatcher;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.FindingState.Phase;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.silence.Silences;
@@ -197,7 +198,10 @@ final class DisturbedFaultsTest {
 
   private void staysOpen(String name, Case fault, Check check, Random random) throws IOException {
     int cut = fault.end();
-    int length = Math.max(1, cut - step(fault.fault().start()));
+    // A node sends its last spans just after its label begins. Repeating them would revive it.
+    FindingReport report = fault.alert().report();
+    double goneAt = report.findingKey().isAbsence() ? Playback.seconds(report.since()) : 0;
+    int length = Math.max(1, cut - step(Math.max(fault.fault().start(), goneAt)));
     // The first half of a fault is often its onset. Most statuses have a period that divides 10 s.
     int period = length < 40 ? length : Math.min(120, length / 40 * 20);
     Timeline timeline = fault.recording().repeating(cut - period, cut);
