@@ -58,7 +58,7 @@ final class ProtocolFaultsTest {
     List<Finding> found = scene.findingsWithRestartAt(45);
 
     assertThat(names(found)).containsExactly("slow-follower oslo");
-    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(119.0, 121.0);
+    assertThat(found.get(0).isOpen()).isTrue();
   }
 
   @Test

@@ -111,6 +111,11 @@ public final class OwnRules implements Rule {
     byKind.values().forEach(each -> each.findings().evaluate(now));
   }
 
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    byKind.values().forEach(it -> it.comparisons().forEach(each -> each.accept(accepted, now)));
+  }
+
   /** Evaluates the evidence that compares spans, which must wait while spans are delayed. */
   public Rule comparisons() {
     return new Rule() {

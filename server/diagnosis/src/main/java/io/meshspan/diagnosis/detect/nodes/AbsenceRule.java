@@ -236,6 +236,13 @@ public final class AbsenceRule implements Rule {
     if (node.lastSpan().isEmpty() && failures.isEmpty()) {
       return; // restored from an earlier run, with no new evidence
     }
+    if (absence.kind.equals(SILENT)
+        && reporter
+            .find(absence.findingKey)
+            .filter(open -> open.kind().equals(KILL) && Recurrences.isSeries(open))
+            .isPresent()) {
+      return; // "crash loop" says more
+    }
     reporter.report(
         new Detection(
             absence.as(absence.kind),

@@ -100,10 +100,9 @@ public final class PauseReporter {
     List<Span> series = List.copyOf(recent.get(node));
     long total = series.stream().mapToLong(PauseReporter::lengthOf).sum();
     if (wasMissed || lengthOf(pause) >= minPause()) {
-      // The finding of an absence stays open just long enough to get notes of what the node lacked.
+
       long since = wasMissed ? absence.since : pause.startEpochNanos();
-      recurrences.report(
-          detection(node, since, paused, List.of(pause)), wasMissed ? 8 * SECOND : HOLD, now);
+      recurrences.report(detection(node, since, paused, List.of(pause)), HOLD, now);
     } else if (series.size() > 1 && total >= Math.max(minPause(), WINDOW / 3)) {
       long since = series.get(0).startEpochNanos();
       Duration within = Duration.ofNanos(series.get(series.size() - 1).endEpochNanos() - since);

@@ -65,7 +65,9 @@ final class Recurrences {
     }
     long interval = (series.until() - series.from()) / (series.count() - 1);
     long ofLoop = key.kind().equals(Absence.KILL) ? LOOP : Math.min(LOOP, 2 * interval);
-    long uptime = Math.max(MINUTE, series.count() < MIN_LOOP ? 0 : ofLoop);
+    long least =
+        reporter.find(key).filter(Recurrences::isSeries).map(Recurrences::uptimeOf).orElse(MINUTE);
+    long uptime = Math.max(least, series.count() < MIN_LOOP ? 0 : ofLoop);
     Criterion steady = new Criterion(key.subjects().get(0).text(), "uptime", "" + uptime, false);
     reporter.report(
         new Detection(
@@ -91,15 +93,17 @@ final class Recurrences {
     return !open.criteria().isEmpty();
   }
 
+  private static long uptimeOf(FindingReport series) {
+    return Long.parseLong(series.criteria().get(0).value());
+  }
+
   /** A series has ended once the node has been seen running for as long as its finding asks. */
   Health healthOf(FindingReport series, Node node) {
     Series known = byKey.get(series.findingKey());
     NodeActivity activity = node.activity();
     long uptime =
         activity.lastSeenAt() - Math.max(node.steadyAt(), known == null ? NEVER : known.lastAt());
-    return uptime > Long.parseLong(series.criteria().get(0).value())
-        ? Health.recovered(activity.lastSeenAt())
-        : Health.UNKNOWN;
+    return uptime > uptimeOf(series) ? Health.recovered(activity.lastSeenAt()) : Health.UNKNOWN;
   }
 
   void expire(long now) {
