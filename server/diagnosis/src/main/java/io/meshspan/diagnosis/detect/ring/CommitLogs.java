@@ -15,7 +15,6 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.ring.RingStatus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,13 +44,12 @@ final class CommitLogs {
   /** After a sync of this length, the next write will wait. */
   private static final long HANG = 30 * SECOND;
 
-  private final Ring ring;
   private final Reporter reporter;
   private final Map<Node, Episode<RingNode>> episodes = new HashMap<>();
   private final Map<Node, RingNode> lastStalls = new HashMap<>();
 
-  CommitLogs(Ring ring, Reporter reporter) {
-    this.ring = ring;
+  CommitLogs(Reporter reporter) {
+
     this.reporter = reporter;
   }
 
@@ -101,14 +99,7 @@ final class CommitLogs {
     return growth > 0 && later.latest().end() - earlier.latest().end() < later.status().syncTime();
   }
 
-  void evaluate(long now) {
-    // A status that shows the fault has renewed the finding.
-    ring.verify(
-        reporter,
-        KindNames.SLOW_DISK,
-        SpanNames.REPLICATION_RING_STATUS,
-        open -> ring.healthByPeers(open, each -> each.isServing(now)),
-        now);
+  void expire(long now) {
     lastStalls.values().removeIf(each -> now - each.latest().at() > REPEAT);
     episodes.values().removeIf(each -> now - each.latest().latest().at() > KEEP_OPEN);
   }

@@ -10,7 +10,6 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -50,12 +49,6 @@ final class ExpiringHints {
         .collect(Collectors.groupingBy(PeerReport::peer, TreeMap::new, Collectors.toList()))
         .values()
         .forEach(reports -> report(reports, now));
-    ring.verify(
-        reporter,
-        KindNames.EXPIRING_HINTS,
-        SpanNames.REPLICATION_PEER_STATUS,
-        open -> ring.healthByPeers(open, each -> each.isServing(now)),
-        now);
   }
 
   private void report(List<PeerReport> reports, long now) {

@@ -15,7 +15,6 @@ import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.EventNames;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Event;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -80,19 +79,10 @@ final class FlappingNodes {
         peer.ifPresent(node -> evaluate(node, now));
       }
     }
-    ring.verify(
-        reporter,
-        KindNames.FLAPPING_NODE,
-        SpanNames.MESH_NODE_DISCOVERY,
-        open ->
-            ring.find(open.subjects().get(0).text())
-                .map(peer -> healthOf(peer, now))
-                .orElse(Health.UNKNOWN),
-        now);
   }
 
   /** It has recovered once it has been seen serving for half the window, and nobody has lost it. */
-  private Health healthOf(RingNode peer, long now) {
+  Health healthOf(RingNode peer, long now) {
     long lostAt =
         losses.entrySet().stream()
             .filter(each -> each.getKey().peer().equals(peer.name()))
@@ -100,7 +90,7 @@ final class FlappingNodes {
             .max()
             .orElse(NEVER);
     boolean isSteady = now - Math.max(lostAt, peer.node().steadyAt()) > WINDOW / 2;
-    return isSteady && peer.isServing(now) && ring.serving(now).size() > 1
+    return isSteady && ring.serving(now).size() > 1
         ? Health.recovered(peer.latest().at())
         : Health.UNKNOWN;
   }

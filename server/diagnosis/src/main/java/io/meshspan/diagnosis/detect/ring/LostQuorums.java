@@ -10,8 +10,6 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.topology.Place;
-import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +45,9 @@ final class LostQuorums {
       ring.servingByDatacenter(now).values().forEach(nodes -> evaluate(nodes, now));
     }
     findings.endUnseen();
-    ring.verify(
-        reporter,
-        KindNames.LOST_QUORUM,
-        SpanNames.REPLICATION_RING_STATUS,
-        open -> healthOf(open, now),
-        now);
   }
 
-  private Health healthOf(FindingReport open, long now) {
+  Health healthOf(FindingReport open, long now) {
     List<RingNode> nodes =
         ring.servingByDatacenter(now).getOrDefault(open.subjects().get(0).text(), List.of());
     return unavailableForMost(nodes).isEmpty()

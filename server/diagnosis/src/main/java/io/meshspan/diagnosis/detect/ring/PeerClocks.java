@@ -4,12 +4,12 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,22 +77,14 @@ final class PeerClocks {
         report(suspect, own, now);
       }
     }
-    ring.verify(
-        reporter,
-        KindNames.CLOCK_SKEW,
-        SpanNames.REPLICATION_PEER_STATUS,
-        open -> {
-          boolean isSuspect =
-              suspects.keySet().stream()
-                  .anyMatch(
-                      each ->
-                          keyOf(each).equals(open.findingKey())
-                              && suspects.get(each).stream()
-                                  .anyMatch(
-                                      pair -> now - leads.get(pair).latest.span().at() <= WAIT));
-          return isSuspect ? Health.UNKNOWN : ring.healthByPeers(open, each -> each.isServing(now));
-        },
-        now);
+  }
+
+  Health healthOf(FindingReport open, long now) {
+    String node = open.subjects().get(0).text();
+    boolean isInvolved =
+        leads.keySet().stream()
+            .anyMatch(it -> it.peer().equals(node) || it.observer().equals(node));
+    return isInvolved ? Health.UNKNOWN : ring.healthByPeers(open, now);
   }
 
   private FindingKey keyOf(Suspect suspect) {

@@ -4,7 +4,6 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
-import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Figure;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,39 +137,18 @@ public final class Ring {
         List.of(figure));
   }
 
-  /** Answers for the open findings of a kind in this ring that spans of one name have shown. */
-  void verify(
-      Reporter reporter,
-      String kind,
-      String span,
-      Function<FindingReport, Health> check,
-      long now) {
-    reporter.verify(
-        kind,
-        open -> open.mesh().equals(mesh) && open.cites(span) ? check.apply(open) : Health.UNKNOWN,
-        now);
-  }
-
   /**
    * Peers report a fault only while it lasts. Their silence shows its end if those that reported it
    * are serving, and reach the finding's nodes.
    */
-  Health healthByPeers(FindingReport open, Predicate<RingNode> canObserve) {
+  Health healthByPeers(FindingReport open, long now) {
     List<RingNode> observers =
         open.evidence().stream()
             .flatMap(each -> find(each.node()).stream())
-            .filter(canObserve)
+            .filter(each -> each.isServing(now))
             .toList();
-    boolean isReached =
-        observers.stream()
-            .allMatch(
-                each ->
-                    open.findingKey()
-                        .nodes()
-                        .allMatch(name -> each.status().opinionOf(name) == PeerOpinion.UP));
-    return isReached
-        ? Health.ofAll(observers.stream().map(each -> Health.healthy(each.latest().at())))
-        : Health.UNKNOWN;
+    List<String> names = open.findingKey().nodes().toList();
+    return Health.ofAll(observers.stream().map(each -> each.healthOf(names)));
   }
 
   int size() {

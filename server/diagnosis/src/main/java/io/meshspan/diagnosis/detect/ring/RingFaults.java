@@ -1,17 +1,27 @@
 package io.meshspan.diagnosis.detect.ring;
 
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.Connectivity;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
+import io.meshspan.model.names.KindNames;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.ring.PeerStatus;
 import io.meshspan.store.node.MeshId;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Passes the spans of one ring to its detectors. */
 public final class RingFaults {
+  private static final String STATUS = SpanNames.REPLICATION_RING_STATUS;
+  private static final String PEER_STATUS = SpanNames.REPLICATION_PEER_STATUS;
+
+  private final Reporter reporter;
   private final Ring ring;
   private final Reachability reachability;
   private final CommitLogs commitLogs;
@@ -24,9 +34,10 @@ public final class RingFaults {
   private final RingObserver notes;
 
   public RingFaults(MeshId mesh, Reporter reporter, Function<Ring, RingObserver> observers) {
+    this.reporter = reporter;
     ring = new Ring(mesh);
     reachability = new Reachability(ring);
-    commitLogs = new CommitLogs(ring, reporter);
+    commitLogs = new CommitLogs(reporter);
     clocks = new PeerClocks(ring, reporter);
     slowPeers = new SlowPeers(ring, reporter);
     flaps = new FlappingNodes(ring, reporter);
@@ -66,14 +77,38 @@ public final class RingFaults {
   public void evaluate(long now) {
     ring.removeRetired();
     reachability.evaluate(now);
-    commitLogs.evaluate(now);
+    commitLogs.expire(now);
     clocks.evaluate(now);
     slowPeers.evaluate(now);
     flaps.evaluate(now);
     hints.evaluate(now);
     schemas.evaluate(now);
     quorums.evaluate(now);
+    verify(KindNames.SLOW_DISK, STATUS, ring::healthByPeers, now);
+    verify(KindNames.EXPIRING_HINTS, PEER_STATUS, ring::healthByPeers, now);
+    verify(KindNames.CLOCK_SKEW, PEER_STATUS, clocks::healthOf, now);
+    verify(KindNames.SLOW_REPLICA, PEER_STATUS, slowPeers::healthOf, now);
+    verify(KindNames.DELAY, PEER_STATUS, slowPeers::healthOf, now);
+    verify(KindNames.FLAPPING_NODE, SpanNames.MESH_NODE_DISCOVERY, ofNode(flaps::healthOf), now);
+    verify(KindNames.SCHEMA_DISAGREEMENT, STATUS, ofNode(schemas::healthOf), now);
+    verify(KindNames.LOST_QUORUM, STATUS, quorums::healthOf, now);
     notes.evaluate();
+  }
+
+  /** Other rules report some of these kinds too, from other spans. */
+  private void verify(
+      String kind, String span, BiFunction<FindingReport, Long, Health> check, long now) {
+    Predicate<FindingReport> isOwn = open -> open.mesh().equals(ring.mesh) && open.cites(span);
+    reporter.verify(kind, open -> isOwn.test(open) ? check.apply(open, now) : Health.UNKNOWN, now);
+  }
+
+  /** Asks the finding's node, while that is serving. */
+  private BiFunction<FindingReport, Long, Health> ofNode(BiFunction<RingNode, Long, Health> check) {
+    return (open, now) ->
+        ring.find(open.subjects().get(0).text())
+            .filter(node -> node.isServing(now))
+            .map(node -> check.apply(node, now))
+            .orElse(Health.UNKNOWN);
   }
 
   public boolean isEmpty() {

@@ -4,11 +4,13 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.ring.RingStatus;
+import java.util.List;
 
 /** A node with its latest status. Times are by the backend's clock. */
 public record RingNode(ReceivedSpan latest, RingStatus status, long stateSince, long schemaSince) {
@@ -34,6 +36,12 @@ public record RingNode(ReceivedSpan latest, RingStatus status, long stateSince, 
     return isServing(now)
         && now - Math.max(stateSince, node().startedAt()) > WARM_UP
         && now - node().steadyAt() > RECOVERY;
+  }
+
+  /** Healthy as of its latest status, unless that misses one of these peers. */
+  Health healthOf(List<String> peers) {
+    boolean missesAny = peers.stream().anyMatch(status.opinions()::containsKey);
+    return missesAny ? Health.UNKNOWN : Health.healthy(latest.at());
   }
 
   /** The key of the finding that its datacenter lacks a quorum. */

@@ -10,7 +10,6 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.SustainedFindings;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.ring.RingStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -21,12 +20,12 @@ final class Schemas {
   private static final long CHANGING = 2 * SECOND;
 
   private final Ring ring;
-  private final Reporter reporter;
+
   private final SustainedFindings findings;
 
   Schemas(Ring ring, Reporter reporter) {
     this.ring = ring;
-    this.reporter = reporter;
+
     findings = new SustainedFindings(reporter);
   }
 
@@ -36,26 +35,17 @@ final class Schemas {
       compare(now);
     }
     findings.endUnseen();
-    ring.verify(
-        reporter,
-        KindNames.SCHEMA_DISAGREEMENT,
-        SpanNames.REPLICATION_RING_STATUS,
-        open ->
-            ring.find(open.subjects().get(0).text())
-                .filter(node -> node.isServing(now) && !node.status().schemaVersion().isEmpty())
-                .map(node -> healthOf(node, now))
-                .orElse(Health.UNKNOWN),
-        now);
   }
 
   /** Only agreement with most of the ring counts: the nodes with the other schema may be away. */
-  private Health healthOf(RingNode node, long now) {
+  Health healthOf(RingNode node, long now) {
+    String own = node.status().schemaVersion();
     List<RingNode> serving = ring.serving(now);
-    long agreeing =
-        serving.stream()
-            .filter(each -> each.status().schemaVersion().equals(node.status().schemaVersion()))
-            .count();
-    if (agreeing > 1 && 2 * agreeing >= ring.size() && 2 * agreeing > serving.size()) {
+    long agreeing = serving.stream().filter(it -> it.status().schemaVersion().equals(own)).count();
+    if (!own.isEmpty()
+        && agreeing > 1
+        && 2 * agreeing >= ring.size()
+        && 2 * agreeing > serving.size()) {
       return Health.healthy(node.latest().at());
     }
     return agreeing < serving.size() ? Health.FAULTY : Health.UNKNOWN;

@@ -8,13 +8,13 @@ import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.names.SpanNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds {@code slow-replica}: a node that answers, but much later than the others. If two nodes are
@@ -83,10 +85,7 @@ final class SlowPeers {
   void evaluate(long now) {
     updated.forEach((peer, datacenter) -> evaluate(peer, datacenter, now));
     updated.clear();
-    for (String kind : List.of(KindNames.SLOW_REPLICA, KindNames.DELAY)) {
-      ring.verify(
-          reporter, kind, SpanNames.REPLICATION_PEER_STATUS, open -> healthOf(open, now), now);
-    }
+
     if (Math.abs(now - expiredAt) >= WINDOW / 2) {
       expiredAt = now;
       byPeer.values().removeIf(each -> each.expire(now));
@@ -96,19 +95,22 @@ final class SlowPeers {
   }
 
   /** Late answers are no recovery, even if the other nodes have become as slow. */
-  private Health healthOf(FindingReport open, long now) {
+  Health healthOf(FindingReport open, long now) {
     int minWitnesses = open.confidence() == Confidence.VERY_LIKELY ? 2 : 1;
-    boolean isLate =
-        open.findingKey()
-            .nodes()
-            .map(byPeer::get)
-            .allMatch(
-                late ->
-                    late != null
-                        && late.witnesses(MIN_SLOW_SECONDS / 2, now).size() >= minWitnesses);
-    return isLate || !open.findingKey().nodes().allMatch(name -> isComparable(name, now))
+    Predicate<String> isLate =
+        name ->
+            byPeer.containsKey(name)
+                && byPeer.get(name).witnesses(MIN_SLOW_SECONDS / 2, now).size() >= minWitnesses;
+    Stream<String> involved =
+        Stream.concat(open.nodes(), open.evidence().stream().map(SpanRef::node));
+    boolean isHidden =
+        involved.anyMatch(
+            name ->
+                ring.find(name).filter(it -> it.node().isUp()).isPresent()
+                    && !isComparable(name, now));
+    return isHidden || open.nodes().allMatch(isLate)
         ? Health.UNKNOWN
-        : ring.healthByPeers(open, each -> each.isSettled(now));
+        : ring.healthByPeers(open, now);
   }
 
   private void evaluate(String peer, String datacenter, long now) {
