@@ -197,11 +197,14 @@ final class DisturbedFaultsTest {
   }
 
   private void staysOpen(String name, Case fault, Check check, Random random) throws IOException {
-    int cut = fault.end();
-    // A node sends its last spans just after its label begins. Repeating them would revive it.
+    // An absence's label may include the node's last spans, and the first ones of its successor.
     FindingReport report = fault.alert().report();
-    double goneAt = report.findingKey().isAbsence() ? Playback.seconds(report.since()) : 0;
-    int length = Math.max(1, cut - step(Math.max(fault.fault().start(), goneAt)));
+    boolean isAbsence = report.findingKey().isAbsence();
+    int start =
+        step(Math.max(fault.fault().start(), isAbsence ? Playback.seconds(report.since()) : 0));
+    int middle = Math.max(fault.alertAt(), (start + fault.end()) / 2);
+    int cut = isAbsence ? Math.min(middle, fault.end()) : fault.end();
+    int length = Math.max(1, cut - start);
     // The first half of a fault is often its onset. Most statuses have a period that divides 10 s.
     int period = length < 40 ? length : Math.min(120, length / 40 * 20);
     Timeline timeline = fault.recording().repeating(cut - period, cut);
