@@ -108,6 +108,7 @@ public final class Diagnosis {
   void restoreBaselines(JsonNode baselines, long now) {
     BaselinesJson.read(baselines.required("services"), rules.services(), now);
     rules.rhythms().read(baselines.path("rhythms"), now);
+    rules.jobs().read(baselines.path("jobs"), now);
   }
 
   /** Returns who is expected to send spans, for a {@link SendersFile}. */
@@ -147,9 +148,9 @@ public final class Diagnosis {
     rules.setIntakeError(error);
   }
 
-  /** The number of rhythms, and of operations and calls that have a baseline. */
+  /** The number of rhythms and jobs, and of operations and calls that have a baseline. */
   int baselineCount() {
-    return rules.services().size() + rules.rhythms().size();
+    return rules.services().size() + rules.rhythms().size() + rules.jobs().size();
   }
 
   /** Returns the baselines of services and the rhythms. The result can be serialized only once. */
@@ -158,7 +159,8 @@ public final class Diagnosis {
     return JsonNodeFactory.instance
         .objectNode()
         .putPOJO("services", BaselinesJson.write(rules.services()).iterator())
-        .putPOJO("rhythms", rules.rhythms().write().iterator());
+        .putPOJO("rhythms", rules.rhythms().write().iterator())
+        .putPOJO("jobs", rules.jobs().write().iterator());
   }
 
   /** Has the summaries of entry points cover all spans, up to {@link #endRecording}. */

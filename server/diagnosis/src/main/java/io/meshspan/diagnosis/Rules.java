@@ -186,11 +186,12 @@ final class Rules {
     requests =
         rules.add(
             "requests", new RequestRule(reporter, blindSpots, contacts::orphanShare, explainer));
-    rules.add("requests", new HangingRequestRule(activities, requests.graph(), reporter));
+    rules.add("requests", new HangingRequestRule(activities, requests.graph(), nodes, reporter));
     jobs =
         rules.add(
             "requests",
             new JobRule(
+                nodes,
                 reporter,
                 requests.graph(),
                 activities,
@@ -473,6 +474,10 @@ final class Rules {
 
   public Rhythms rhythms() {
     return reporter.rhythms();
+  }
+
+  public JobRule jobs() {
+    return jobs;
   }
 
   public Profiles profiles() {

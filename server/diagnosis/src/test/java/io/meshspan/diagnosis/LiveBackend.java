@@ -22,6 +22,7 @@ final class LiveBackend {
   private DiagnosisSettings settings = DiagnosisSettings.DEFAULTS;
   private Diagnosis diagnosis = newDiagnosis();
   private double time = -1;
+  private boolean hasBaselines = true;
 
   LiveBackend(List<Span> spans) {
     this(Arrivals.onTime(spans));
@@ -63,7 +64,7 @@ final class LiveBackend {
     SendersFile senders = new SendersFile(data.resolve("senders.json"));
     FindingsFile findings = new FindingsFile(data.resolve("findings.json"));
     BaselinesFile baselines = new BaselinesFile(data.resolve("baselines.json"));
-    baselines.write(diagnosis);
+    baselines.write(hasBaselines ? diagnosis : newDiagnosis());
     senders.write(diagnosis.senders(Scene.nanos(time)));
     findings.write(diagnosis.findings(), Scene.nanos(time));
     diagnosis = reload(changed).newDiagnosis();
@@ -73,6 +74,12 @@ final class LiveBackend {
         findings.read().orElseThrow().findings(), Scene.nanos(time), Scene.nanos(start));
     time = start;
     startedAt = start;
+    return this;
+  }
+
+  /** From now on, it restarts before it has written its baselines. */
+  LiveBackend loseBaselines() {
+    hasBaselines = false;
     return this;
   }
 

@@ -467,21 +467,6 @@ Caused by: java.net.ConnectException: Connection refused
   }
 
   @Test
-  void aSlownessThatLastsAnHourIsTheNewNormalAndALaterOneIsFound() {
-    shop.slow("stock", 0.3, visit -> visit.at() > 300);
-    shop.slow("stock", 3, visit -> visit.at() > 5_000);
-    shop.run(0, 5_100, 0.5);
-
-    List<Finding> causes = Shop.causes(shop.scene.findings());
-
-    assertThat(Scene.names(causes)).containsExactly("slow-service stock", "slow-service stock");
-    assertThat(Shop.notes(causes.get(0), Note.Type.ENDING))
-        .containsExactly("It has lasted 60 min, and is the new baseline.");
-    assertThat(causes.get(1).report().sentence())
-        .matches(".* 3.3 s of self time .*; baseline [23]\\d\\d ms.");
-  }
-
-  @Test
   void spansThatArriveInBatchesOfFiveSecondsGiveTheSameCause() {
     shop.fail("stock", draft -> draft.failing("out of stock"), DURING);
     shop.run(0, END, 6);

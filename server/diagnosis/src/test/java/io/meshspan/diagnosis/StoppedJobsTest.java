@@ -3,17 +3,22 @@ package io.meshspan.diagnosis;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.store.model.SpanKind;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoppedJobsTest {
   private final Jvms jvms = Jvms.ofReplicas();
+
+  @TempDir Path data;
 
   private void runs(String node, double period, double from, double to) {
     for (double at = from; at < to; at += period) {
@@ -185,6 +190,115 @@ final class StoppedJobsTest {
     runs("store-1", period, from, to);
 
     assertThat(alerts()).as(what).isEmpty();
+  }
+
+  private void fails(String node, double from, double to) {
+    for (double at = from; at < to; at += 2) {
+      jvms.scene.span(node, "Shipments.dispatch", at).failing("No carrier").add();
+    }
+  }
+
+  private LiveBackend backend() {
+    return new LiveBackend(jvms.scene.spans());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFailingJobAlertsAcrossRestartsUntilItCompletes(boolean hasBaselines) {
+    jvms.run("store-1", 0, 300);
+    runs("store-1", 2, 10, 200);
+    fails("store-1", 200, 300);
+    jvms.stop("store-1", 300);
+    jvms.run("store-2", 310, 900, "service.version", "2");
+    fails("store-2", 320, 800);
+    runs("store-2", 2, 800, 900);
+    LiveBackend backend = backend().runUntil(500);
+
+    (hasBaselines ? backend : backend.loseBaselines()).restartAt(520, data).runUntil(799);
+
+    assertThat(backend.states()).containsExactly("stopped-job store open");
+    assertThat(backend.runUntil(810).states()).containsExactly("stopped-job store ended");
+  }
+
+  @Test
+  void aJobThatVanishesAtARestartOfBothSidesAlerts() {
+    jvms.run("store-1", 0, 200);
+    runs("store-1", 2, 10, 200);
+    jvms.stop("store-1", 200);
+    jvms.run("store-2", 220, 400);
+
+    assertThat(backend().runUntil(205).restartAt(215, data).runUntil(400).states())
+        .containsExactly("stopped-job store open");
+  }
+
+  @Test
+  void aWarmUpOfEachNewReplicaIsNoJob() {
+    for (int i = 0; i < 12; i++) {
+      jvms.run("store-" + i, 150 * i, 3_000);
+      runs("store-" + i, 2, 150 * i + 10, 150 * i + 100);
+      jvms.scene.span("store-" + i, "Schema.migrate", 150 * i + 5).add();
+    }
+
+    assertThat(alerts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_800, 3_600})
+  void aRareJobIsLearnedAcrossRestartsAndAlertsWhenItStops(int period) {
+    for (int i = 0; i < 9; i++) {
+      jvms.run("store-" + i, 2 * i * period, 2 * (i + 1) * period);
+      runs("store-" + i, period, 2 * i * period + 400, Math.min(12, 2 * (i + 1)) * period);
+      jvms.stop("store-" + i, 2 * (i + 1) * period);
+    }
+    LiveBackend backend = backend().runUntil(5.5 * period).restartAt(5.6 * period, data);
+
+    assertThat(backend.runUntil(15 * period).states()).isEmpty();
+    assertThat(backend.runUntil(16 * period).states()).containsExactly("stopped-job store open");
+  }
+
+  @Test
+  void aStoppedJobStillAlertsAfterADay() {
+    jvms.run("store-1", 0, 90_000);
+    runs("store-1", 2, 10, 200);
+
+    assertThat(backend().runUntil(90_000).states()).containsExactly("stopped-job store open");
+  }
+
+  @Test
+  void anAcceptedJobIsGoneUntilItRunsAgain() {
+    jvms.run("store-1", 0, 2_600);
+    runs("store-1", 2, 10, 200);
+    runs("store-1", 2, 600, 700);
+    LiveBackend backend = backend().runUntil(300);
+
+    backend.diagnosis().accept(backend.alerts().get(0).report().findingKey(), "anna");
+
+    assertThat(backend.runUntil(400).restartAt(405, data).runUntil(700).states())
+        .containsExactly("stopped-job store ended");
+    assertThat(backend.runUntil(2_600).states()).endsWith("stopped-job store open").hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {180, 3_600, -3_600})
+  void aBackendWhoseClockIsOffAlertsOnTime(int ahead) {
+    jvms.run("store-1", 0, 400);
+    runs("store-1", 2, 10, 200);
+    Arrivals arrivals = new Arrivals(jvms.scene.spans(), span -> Arrivals.endOf(span) + ahead);
+
+    assertThat(Scene.names(arrivals.run(Arrivals.newDiagnosis(), ahead, ahead + 255).findings()))
+        .contains("stopped-job store");
+  }
+
+  @Test
+  void aSampledJobIsListedAsNotWatched() {
+    jvms.run("store-1", 0, 400);
+    jvms.scene.sample("store-1", "8");
+    runs("store-1", 2, 10, 200);
+    LiveBackend backend = backend().runUntil(400);
+
+    assertThat(backend.states()).isEmpty();
+    assertThat(backend.coverage().blindSpots())
+        .contains(BlindSpot.sampledJobs(List.of("Shipments.dispatch on store")));
   }
 
   @Test

@@ -13,7 +13,7 @@ final class Unconverted {
     if (is(
         kind,
         "slow-service slow-calls slow-dependency failing-requests failing-dependency unanswered-calls queue-delay incomplete-requests affected-service stopped-job hanging-requests")) {
-      return true; // requests
+      return false; // requests
     }
     if (is(
         kind,

@@ -200,7 +200,6 @@ public enum Sentence {
   ENTRY_FAILURES("Failures: {0}."),
   PART_WITHIN("{0} in {1}{2}"),
   PART_ON_THE_WAY("{0} in transit to {1}{2}"),
-  NEW_NORMAL("It has lasted {0}, and is the new baseline."),
   STUCK_CONSUMER("{0} has been stuck on {1} for {2}; its consumer lag is {3}.{4}{5}"),
   MEMBERS_KEEP_RESTARTING(" Its members keep restarting."),
   OTHER_PARTITION_MOVES(" Its other partition is advancing."),

@@ -23,7 +23,22 @@ final class Bursts {
   private final ObservationCounts all = new ObservationCounts(0);
   private long since;
   private int count;
+  private long longestGap;
   private double usualShare;
+
+  /** The time without requests since the last burst. */
+  long unobserved;
+
+  /** Continues the series of an earlier run. */
+  static Bursts of(ChangePoint change) {
+    Bursts series = new Bursts();
+    series.all.add(new Observation(true, false, change.since(), change.lastBad(), 1, 0));
+    series.since = change.since();
+    series.count = MIN_BURSTS;
+    series.longestGap = MAX_GAP;
+    series.usualShare = change.usualShare();
+    return series;
+  }
 
   /** Counts the window's bursts that have ended since the last call. */
   void update(List<ObservationCounts> seconds, ObservationHistory history, ChangePolicy policy) {
@@ -69,8 +84,10 @@ final class Bursts {
         && Binomial.evidence(
                 burst.share(), burst.observations, Math.max(usual, policy.minChance()), size)
             >= MIN_EVIDENCE) {
+      longestGap = count == 0 ? 0 : Math.max(longestGap, burst.lastBadEnd - all.lastBadEnd);
       since = count++ == 0 ? seconds.get(first).firstBadStart : since;
       usualShare = usual;
+      unobserved = 0;
       seconds.subList(first, last + 1).forEach(all::addSecond);
     }
   }
@@ -86,6 +103,16 @@ final class Bursts {
   /** Whether another burst would continue the series. */
   boolean areRecent(long now) {
     return count > 0 && now - all.lastBadEnd <= MAX_GAP;
+  }
+
+  /** For how long requests have arrived since the last burst. */
+  long quietTime(long lastObservedAt) {
+    return lastObservedAt - unobserved - all.lastBadEnd;
+  }
+
+  /** The quiet time after which the series is over. */
+  long maxQuietTime() {
+    return Math.min(MAX_GAP, Math.max(3 * MINUTE / 2, 3 * longestGap));
   }
 
   /** The first bursts only reach the threshold; each further one adds half of it. */

@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -48,6 +49,31 @@ public final class ChangeDetector {
   /** The log-likelihood ratio at which fewer extra requests than that are a surge. */
   private static final double SURGE = 8;
 
+  /** The log-likelihood ratio that ends an alert. A steady fault reaches it about once a day. */
+  private static final double RECOVERY = 10;
+
+  /** The same, once other requests have shown that the fault is over. */
+  private static final double CORROBORATED_RECOVERY = 2;
+
+  /** One batch of spans may come from the only healthy replica, so it proves no recovery. */
+  private static final double MAX_RECOVERY_PER_SECOND = 1.7;
+
+  /** The present level of a fault is measured over this many bad requests. */
+  private static final int LEVEL_OBSERVATIONS = 20;
+
+  /** A smaller share of bad requests between two bursts is noise. */
+  private static final double STEADY_SHARE = 0.03;
+
+  private static final String ACCEPTED = " accepted";
+
+  /** Whether a change alerts. It then ends only with evidence, and never becomes the baseline. */
+  public enum AlertStage {
+    NONE,
+    FIRING,
+    /** The strongest signal of the same fault has recovered. */
+    ENDING
+  }
+
   /** The result of {@link #evaluate}. */
   public enum State {
     /** No recent request was bad; there is nothing to evaluate until one is. */
@@ -68,6 +94,9 @@ public final class ChangeDetector {
   /** Whether the history is known to be good, or was accepted as the new normal. */
   private boolean hasNormalPast;
 
+  /** Whether an operator has accepted a change. Only a further rise is then a fault. */
+  private boolean isAccepted;
+
   private int badWhileChanged;
   private double goodWhileChanged;
   private boolean isChanged;
@@ -86,6 +115,9 @@ public final class ChangeDetector {
   }
 
   public void add(Observation observation) {
+    if (bursts != null && lastObservedAt != NEVER) {
+      bursts.unobserved += Math.max(0, observation.end() - lastObservedAt - MINUTE / 2);
+    }
     lastObservedAt = Math.max(lastObservedAt, observation.end());
     firstStart = Math.min(firstStart, observation.start());
     hasNewObservations = true;
@@ -165,28 +197,63 @@ public final class ChangeDetector {
     return sum;
   }
 
-  public State evaluate(ChangePolicy policy, long now) {
-    if (policy.countsBursts() && window != null && hasNewObservations && !isChanged) {
+  public State evaluate(ChangePolicy policy, AlertStage alert, long now) {
+    if (policy.countsBursts()
+        && window != null
+        && hasNewObservations
+        && !isChanged
+        && !isAccepted) {
       bursts = bursts == null ? new Bursts() : bursts;
       bursts.update(window.seconds, history, policy);
     }
-    State state = evaluateWindow(policy, now);
-    bursts = bursts != null && bursts.areRecent(now) ? bursts : null;
-    return state == State.IDLE && bursts != null ? State.USUAL : state;
+    State state = evaluateWindow(policy, alert, now);
+    bursts = alert == AlertStage.ENDING ? null : bursts;
+    if (alert != AlertStage.NONE && hasOnlyBursts()) {
+      followBursts();
+    } else if (bursts != null && !bursts.areRecent(now)) {
+      bursts = null;
+    }
+    return isChanged ? State.CHANGED : state == State.IDLE && bursts != null ? State.USUAL : state;
   }
 
-  private State evaluateWindow(ChangePolicy policy, long now) {
+  /** If bad requests go on between them, the bursts were the peaks of a steady fault. */
+  private void followBursts() {
+    ChangePoint series = bursts.changePoint();
+    ObservationCounts after = since(series.lastBad() + SECOND);
+    long quiet = bursts.quietTime(lastObservedAt);
+    if (quiet > MINUTE / 2
+        && window != null
+        && window.seconds.stream().filter(each -> each.lastBadEnd > series.lastBad()).count()
+            >= MIN_BAD_SECONDS
+        && lastObservedAt - after.lastBadEnd < RECOVERY_SECONDS * SECOND
+        && after.share() > Math.max(STEADY_SHARE, 4 * series.usualShare())) {
+      changePoint =
+          ChangePoint.of(
+              series.since(),
+              after.lastBadEnd,
+              after.share(),
+              series.usualShare(),
+              series.badObservations(),
+              ChangePoint.Course.RISE);
+      begin();
+    }
+    bursts = isChanged || quiet > bursts.maxQuietTime() ? null : bursts;
+  }
+
+  private State evaluateWindow(ChangePolicy policy, AlertStage alert, long now) {
     if (window == null) {
       return State.IDLE;
     }
-    window.slide(now, !isChanged, isChanged ? dropped -> {} : history::add);
+    boolean isAlerting = isChanged && alert != AlertStage.NONE;
+    window.slide(now, !isChanged, isAlerting, isChanged ? dropped -> {} : history::add);
     boolean isDue = hasNewObservations;
     hasNewObservations = false;
-    if (window.seconds.isEmpty() || (isChanged && now - lastObservedAt > IDLE_TIMEOUT)) {
+    if (!isAlerting
+        && (window.seconds.isEmpty() || (isChanged && now - lastObservedAt > IDLE_TIMEOUT))) {
       return end(State.IDLE);
     }
     if (isDue && isChanged) {
-      return follow(policy, now);
+      return follow(policy, alert, now);
     }
     if (isDue) {
       findOnset(policy);
@@ -274,15 +341,12 @@ public final class ChangeDetector {
     hasNormalPast = share < normal;
     if (!hasNormalPast && recent.share() > normal && lasts(policy, normal, 0)) {
       changePoint =
-          new ChangePoint(
-              THRESHOLD,
+          ChangePoint.of(
               firstStart,
               recent.lastBadEnd,
               share,
               0,
               Math.round(history.observations * history.share()) + recent.badObservations,
-              false,
-              1,
               ChangePoint.Course.FROM_THE_START);
       history.reset(0, 0);
       begin();
@@ -383,19 +447,26 @@ public final class ChangeDetector {
         + usual * (changePoint.share() - usual);
   }
 
-  private State follow(ChangePolicy policy, long now) {
+  private State follow(ChangePolicy policy, AlertStage alert, long now) {
     double enough = Math.max(RECOVERY_OBSERVATIONS, 5 / changePoint.share());
     ObservationCounts latest = window.latest(RECOVERY_SECONDS, enough);
     boolean lacksPast = changePoint.course() == ChangePoint.Course.FROM_THE_START;
     boolean isDiluted = latest.share() < lowShare(policy) && keepsItsRate(latest);
-    if (latest.share() < lowShare(policy) && !isDiluted) {
+    boolean looksNormal = latest.share() < lowShare(policy) && !isDiluted;
+    boolean hasEnded =
+        switch (alert) {
+          case NONE -> looksNormal;
+          case FIRING -> looksNormal && evidenceOfRecovery(policy) >= RECOVERY;
+          case ENDING -> evidenceOfRecovery(policy) >= CORROBORATED_RECOVERY;
+        };
+    if (hasEnded) {
       if (lacksPast) {
-        history.reset(latest.observations, latest.share());
+        history.reset(latest.observations, Math.min(latest.share(), lowShare(policy)));
         hasNormalPast = true;
       }
       return end(State.IDLE);
     }
-    if (now - changePoint.since() > policy.newNormalAfter()) {
+    if (alert == AlertStage.NONE && now - changePoint.since() > policy.newNormalAfter()) {
       history.reset(latest.observations, latest.share());
       hasNormalPast = true;
       return end(State.NEW_NORMAL);
@@ -431,6 +502,31 @@ public final class ChangeDetector {
     return State.CHANGED;
   }
 
+  /**
+   * Page's CUSUM: the highest log-likelihood ratio of the latest requests being normal, against the
+   * fault going on at the lowest level that it plausibly has.
+   */
+  private double evidenceOfRecovery(ChangePolicy policy) {
+    ObservationCounts fault = window.until(changePoint.lastBad(), LEVEL_OBSERVATIONS);
+    double usual = Math.min(MOST, changePoint.usualShare());
+    double level =
+        fault.badObservations == 0
+            ? Binomial.lowerBound(changePoint.share(), LEVEL_OBSERVATIONS)
+            : Binomial.lowerBound(fault.share(), fault.observations);
+    level = Math.max(level, Math.max(policy.minShare() / 4, 3 * usual / (1 + 2 * usual)));
+    double normal = Math.max(usual, level / 10);
+    double ofGood = Math.log((1 - normal) / (1 - level));
+    double ofBad = Math.log(normal / level);
+    double sum = 0;
+    for (ObservationCounts second : window.seconds) {
+      double ratio =
+          Math.min(second.observations, ObservationCounts.MAX_PER_SECOND)
+              * (ofGood + second.share() * (ofBad - ofGood));
+      sum = Math.max(0, sum + Math.min(ratio, MAX_RECOVERY_PER_SECOND));
+    }
+    return sum;
+  }
+
   /** More good requests lower the share of bad ones, but that is no recovery. */
   private boolean keepsItsRate(ObservationCounts latest) {
     double seconds = (double) (changePoint.lastBad() - changePoint.since()) / SECOND;
@@ -448,7 +544,66 @@ public final class ChangeDetector {
 
   /** Ends a change whose requests are no longer made. */
   public State abandon() {
+    bursts = null;
     return end(State.IDLE);
+  }
+
+  /** Makes the present share of bad requests the baseline. */
+  public void accept() {
+    if (window != null && !window.seconds.isEmpty() && !hasOnlyBursts()) {
+      ObservationCounts latest = window.latest(RECOVERY_SECONDS, 100);
+      history.reset(latest.observations, latest.share());
+    } else if (isChanged) {
+      history.reset(LEVEL_OBSERVATIONS, changePoint.share());
+    }
+    isAccepted = true;
+    hasNormalPast = true;
+    var unused = abandon();
+  }
+
+  /** Starts with the history of a wider detector, if a change of that was accepted. */
+  public void inheritAccepted(ChangeDetector wider) {
+    if (wider.isAccepted) {
+      restore(wider.save());
+    }
+  }
+
+  /** Serializes the present change. */
+  public String saveChange() {
+    ChangePoint change = changePoint();
+    return change.course()
+        + " "
+        + change.share()
+        + " "
+        + change.usualShare()
+        + " "
+        + change.meanGap();
+  }
+
+  /**
+   * Continues the change that {@link #saveChange} has serialized.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public void resume(String text, long now) {
+    String[] parts = Arrays.copyOf(text.split(" ", -1), 4);
+    long gap = Math.max(SECOND, Long.parseLong(parts[3]));
+    ChangePoint change =
+        ChangePoint.of(
+            now - Math.max(MINUTE, gap),
+            now,
+            Double.parseDouble(parts[1]),
+            Double.parseDouble(parts[2]),
+            Math.max(1, MINUTE / gap),
+            ChangePoint.Course.valueOf(parts[0]));
+    if (change.course() == ChangePoint.Course.BURSTS) {
+      bursts = Bursts.of(change);
+    } else {
+      window = new ObservationWindow();
+      hasNewObservations = false;
+      changePoint = change;
+      begin();
+    }
   }
 
   private boolean hasLostItsGoodRequests() {
@@ -468,7 +623,7 @@ public final class ChangeDetector {
 
   /** Serializes the history. */
   public String save() {
-    return history.save();
+    return history.save() + (isAccepted ? ACCEPTED : "");
   }
 
   /**
@@ -477,6 +632,8 @@ public final class ChangeDetector {
    * @throws IllegalArgumentException if it is malformed
    */
   public void restore(String text) {
-    history.restore(text);
+    history.restore(text.replace(ACCEPTED, ""));
+    isAccepted = text.endsWith(ACCEPTED);
+    hasNormalPast |= isAccepted;
   }
 }

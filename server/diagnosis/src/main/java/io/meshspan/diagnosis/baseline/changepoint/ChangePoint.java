@@ -37,4 +37,16 @@ public record ChangePoint(
 
   public static final ChangePoint NONE =
       new ChangePoint(0, NEVER, NEVER, 0, 0, 0, false, 1, Course.RISE);
+
+  /** A change that is known without a test. */
+  static ChangePoint of(
+      long since, long lastBad, double share, double usualShare, long bad, Course course) {
+    return new ChangePoint(
+        ChangeDetector.THRESHOLD, since, lastBad, share, usualShare, bad, false, 1, course);
+  }
+
+  /** The mean time between two bad requests. */
+  public long meanGap() {
+    return (lastBad - since) / Math.max(1, badObservations);
+  }
 }

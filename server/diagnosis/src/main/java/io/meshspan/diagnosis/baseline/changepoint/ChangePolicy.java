@@ -9,7 +9,7 @@ package io.meshspan.diagnosis.baseline.changepoint;
  * @param priorObservations good observations that are added to the history as a prior
  * @param minorityWeight the factor for the evidence if few requests are bad; it rises to 1 with
  *     their share
- * @param newNormalAfter nanoseconds after which a change becomes the baseline
+ * @param newNormalAfter nanoseconds after which a change that does not alert becomes the baseline
  * @param maxNormalShare a larger share of bad requests is a fault even without a better past
  * @param countsBursts whether short bursts of bad requests are a fault if they repeat
  * @param areExtremesRare whether fewer requests are enough if they are extremely slow

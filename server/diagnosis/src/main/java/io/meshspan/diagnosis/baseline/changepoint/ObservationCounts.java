@@ -8,7 +8,7 @@ public final class ObservationCounts {
    * A second counts as at most this many observations. Concurrent requests are not independent: one
    * garbage collection delays them all.
    */
-  private static final int MAX_PER_SECOND = 10;
+  static final int MAX_PER_SECOND = 10;
 
   /** The epoch second; 0 if the counts cover several seconds. */
   final long second;

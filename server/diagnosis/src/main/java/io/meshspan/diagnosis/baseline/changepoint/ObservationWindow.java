@@ -14,8 +14,14 @@ final class ObservationWindow {
   private static final int MIN_OBSERVATIONS = 20;
   private static final int MAX_SECONDS = 1_800;
 
+  /** A longer delay of spans does not shorten the window. */
+  private static final int MAX_DELAY = 15;
+
   /** Oldest first. */
   final List<ObservationCounts> seconds = new ArrayList<>();
+
+  /** Enough to show that one request in twenty is no longer bad. */
+  private static final int OBSERVATIONS_OF_ALERT = 400;
 
   private float observations;
 
@@ -28,7 +34,7 @@ final class ObservationWindow {
     while (index > 0 && seconds.get(index - 1).second > second) {
       index--;
     }
-    if (index == 0 && !observation.isBad()) {
+    if (index == 0 && !observation.isBad() && !seconds.isEmpty()) {
       return false;
     }
     if (index == 0 || seconds.get(index - 1).second < second) {
@@ -41,14 +47,19 @@ final class ObservationWindow {
 
   /**
    * Removes expired seconds. If {@code trims} is set, also removes leading seconds without a bad
-   * request.
+   * request. The observations of an alert expire only as newer ones arrive.
    */
-  void slide(long now, boolean trims, Consumer<ObservationCounts> onRemoved) {
+  void slide(long now, boolean trims, boolean isAlerting, Consumer<ObservationCounts> onRemoved) {
     int removed = 0;
     for (ObservationCounts oldest : seconds) {
       long age = now / SECOND - oldest.second;
+      boolean hasEnough =
+          observations - oldest.observations
+              >= (isAlerting ? OBSERVATIONS_OF_ALERT : MIN_OBSERVATIONS);
       boolean isOld =
-          age > (observations - oldest.observations >= MIN_OBSERVATIONS ? SECONDS : MAX_SECONDS);
+          hasEnough
+              ? Math.min(age, lastSecond() + MAX_DELAY - oldest.second) > SECONDS
+              : age > MAX_SECONDS && !isAlerting;
       if (!isOld && !(trims && oldest.badObservations == 0)) {
         break;
       }
@@ -81,6 +92,17 @@ final class ObservationWindow {
         break;
       }
       sum.addSecond(seconds.get(i));
+    }
+    return sum;
+  }
+
+  /** Sums the seconds up to a time, as far back as it takes to find this many bad observations. */
+  ObservationCounts until(long time, int minBad) {
+    ObservationCounts sum = new ObservationCounts(0);
+    for (int i = seconds.size() - 1; i >= 0 && sum.observations * sum.share() < minBad; i--) {
+      if (seconds.get(i).second <= time / SECOND) {
+        sum.addSecond(seconds.get(i));
+      }
     }
     return sum;
   }

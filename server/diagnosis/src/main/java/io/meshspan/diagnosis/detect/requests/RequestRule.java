@@ -18,6 +18,7 @@ import io.meshspan.diagnosis.detect.requests.graph.TracedService;
 import io.meshspan.diagnosis.detect.requests.measure.RequestAssembler;
 import io.meshspan.diagnosis.detect.requests.profile.Profiles;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.report.Reporter;
@@ -57,8 +58,8 @@ public final class RequestRule implements Rule {
         new Signals(
             signal -> minErrorShare(reporter.settings(), signal),
             blindSpots.counter(BlindSpot.Reason.TOO_MANY_OPERATIONS));
-    faults = new FaultReporter(signals, clusters, observer, reporter);
     graph = new RequestGraph(blindSpots, deployment -> Deployments.note(reporter, deployment));
+    faults = new FaultReporter(graph, signals, clusters, observer, reporter);
     requests =
         new RequestAssembler(
             graph,
@@ -111,6 +112,11 @@ public final class RequestRule implements Rule {
       graph.update(now);
       faults.evaluate(orphanShare.getAsDouble(), now);
     }
+  }
+
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    faults.accept(accepted, now);
   }
 
   public void countBlindSpots(long now) {

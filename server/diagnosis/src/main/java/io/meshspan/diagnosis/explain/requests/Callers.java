@@ -53,7 +53,7 @@ final class Callers {
   Callers(RequestLog log, ServiceFault fault, long now) {
     this.log = log;
     this.fault = fault;
-    this.from = Math.max(fault.since, log.completeSince());
+    this.from = Math.max(fault.start(), log.completeSince(fault));
     GraphComponent callee = fault.faulty;
     List<Made> own =
         (fault.edges().isEmpty() ? callee.incoming() : fault.edges())
@@ -164,8 +164,8 @@ final class Callers {
         calls.stream()
             .filter(
                 each ->
-                    each.call().start() > fault.since + ONSET
-                        && each.call().end() <= fault.lastSeen())
+                    each.call().start() > fault.start() + ONSET
+                        && each.call().end() <= fault.spanTime(fault.lastSeen()))
             .collect(Collectors.groupingBy(each -> each.request().process()));
     for (Map.Entry<ServiceProcess, List<Made>> each : byCaller.entrySet()) {
       int all = each.getValue().size();

@@ -81,7 +81,7 @@ final class Groups {
   }
 
   private static Optional<Duration> sinceDeployment(TracedService service, ServiceFault fault) {
-    long time = fault.since - service.deployedAt; // its first span to arrive may not be its first
+    long time = fault.start() - service.deployedAt; // its first span to arrive may not be its first
     return Optional.of(Duration.ofNanos(Math.max(SECOND, time)))
         .filter(any -> time > -SECOND && time < AFTER_DEPLOYMENT);
   }

@@ -65,11 +65,12 @@ record Pools(RequestLog log, ServiceFault fault, long now) {
   }
 
   private long from() {
-    return Math.max(fault.since - (fault.isSlowness() ? 0 : BEFORE_FAILURES), log.completeSince());
+    return Math.max(
+        fault.start() - (fault.isSlowness() ? 0 : BEFORE_FAILURES), log.completeSince(fault));
   }
 
   private Concurrency concurrency(List<Use> uses, List<Use> waits) {
-    return new Concurrency(uses, waits, from(), fault.lastSeen(), now);
+    return new Concurrency(uses, waits, from(), fault.spanTime(fault.lastSeen()), now);
   }
 
   private Stream<ScoredRequest> requests(TracedService service) {

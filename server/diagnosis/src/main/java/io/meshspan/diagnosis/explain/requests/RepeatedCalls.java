@@ -32,7 +32,7 @@ final class RepeatedCalls {
     Map<Use.Holder, List<List<Use>>> loops = new LinkedHashMap<>();
     double slowTime = 0;
     for (ScoredRequest request : log.during(fault, service, now)) {
-      if (request.isSlowItself() && request.end() > fault.since) {
+      if (request.isSlowItself() && request.end() > fault.start()) {
         slowTime += (double) (request.end() - request.start());
         request.calls().stream()
             .map(call -> Use.of(request, call))

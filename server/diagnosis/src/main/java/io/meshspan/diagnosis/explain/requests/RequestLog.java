@@ -120,9 +120,11 @@ final class RequestLog {
     own.usedAt = learntUntil;
   }
 
-  /** The log has every examined request that ended after this time. */
-  long completeSince() {
-    return learntUntil;
+  /**
+   * The log has every examined request that ended after this time, by the clock of a fault's spans.
+   */
+  long completeSince(ServiceFault fault) {
+    return fault.spanTime(learntUntil);
   }
 
   /** Returns a service's requests, and keeps those since a fault began out of its baseline. */

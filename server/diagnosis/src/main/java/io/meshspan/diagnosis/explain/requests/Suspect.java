@@ -48,7 +48,7 @@ record Suspect(
 
   /** Ranks the uses since a fault began. Extra load comes before what it has slowed down. */
   static Optional<Suspect> among(List<Use> all, ServiceFault fault, RequestLog log) {
-    long from = Math.max(fault.since, log.completeSince());
+    long from = Math.max(fault.start(), log.completeSince(fault));
     List<Use> uses = all.stream().filter(each -> each.end() > from).toList();
     double busy = uses.stream().mapToDouble(Use::busy).sum();
     List<Suspect> ranked =

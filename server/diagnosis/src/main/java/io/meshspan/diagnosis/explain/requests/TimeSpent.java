@@ -106,7 +106,7 @@ record TimeSpent(RequestLog log, ActivityLog activities, ServiceFault fault, lon
         .flatMap(
             each ->
                 ofUnfinished(
-                    activities, each.mesh(), each.name(), fault.since - RequestLog.RETENTION)
+                    activities, each.mesh(), each.name(), fault.start() - RequestLog.RETENTION)
                     .stream())
         .findFirst();
   }
@@ -149,7 +149,7 @@ record TimeSpent(RequestLog log, ActivityLog activities, ServiceFault fault, lon
   }
 
   private Stream<ScoredRequest> requestsOf(TracedService service) {
-    return log.during(fault, service, now).stream().filter(each -> each.end() > fault.since);
+    return log.during(fault, service, now).stream().filter(each -> each.end() > fault.start());
   }
 
   /** Of these uses: either calls, or the self time of requests. */

@@ -30,7 +30,7 @@ public final class ActivityLog implements Rule {
   private static final long RETENTION = 90 * SECOND;
 
   /** The next report is due when a request's age has doubled, and takes this long to arrive. */
-  private static final long REPORT_DELAY = 30 * SECOND;
+  static final long REPORT_DELAY = 30 * SECOND;
 
   /** The latest ones are a fair sample of more. */
   private static final int MAX_SAMPLES = 20_000;

@@ -1,16 +1,19 @@
 package io.meshspan.diagnosis.detect.requests.activity;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
-import io.meshspan.diagnosis.detect.requests.faults.ServiceFaultKind;
+import io.meshspan.diagnosis.detect.requests.faults.FaultReporter;
 import io.meshspan.diagnosis.detect.requests.graph.OperationStats;
 import io.meshspan.diagnosis.detect.requests.graph.RequestGraph;
-import io.meshspan.diagnosis.detect.requests.graph.ServiceProcess;
 import io.meshspan.diagnosis.detect.requests.graph.TracedService;
 import io.meshspan.diagnosis.detect.requests.measure.LongPolls;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
@@ -18,6 +21,8 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.Place;
+import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.store.model.TraceId;
@@ -27,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -46,14 +52,19 @@ public final class HangingRequestRule implements Rule {
   private static final Pattern WITHOUT_ROUTE =
       Pattern.compile("(?i)(http )?(get|post|put|patch|delete)");
 
+  /** A restarted service may hang again soon, and reports that after 10 s. */
+  private static final long HOLD = 45 * SECOND;
+
   private static final int MAX_REPLICAS = 50;
   private static final int MAX_EXAMPLES = 3;
 
   private final ActivityLog log;
   private final RequestGraph graph;
+  private final Nodes nodes;
   private final Reporter reporter;
 
-  public HangingRequestRule(ActivityLog log, RequestGraph graph, Reporter reporter) {
+  public HangingRequestRule(ActivityLog log, RequestGraph graph, Nodes nodes, Reporter reporter) {
+    this.nodes = nodes;
     this.log = log;
     this.graph = graph;
     this.reporter = reporter;
@@ -72,17 +83,59 @@ public final class HangingRequestRule implements Rule {
                     (one, other) -> one.start() > other.start() ? one : other));
     Map<TracedService, List<SampledSpan>> hanging = new LinkedHashMap<>();
     for (SampledSpan each : innermost.values()) {
-      ServiceProcess process = graph.knownProcess(each.node());
-      if (process != null && hangs(each, process.service, now)) {
-        hanging.computeIfAbsent(process.service, any -> new ArrayList<>()).add(each);
+      // Since the backend's start, none of its requests may have ended.
+      TracedService service = graph.service(each.node().mesh(), each.node().service().name(), now);
+      if (hangs(each, service, now)) {
+        hanging.computeIfAbsent(service, any -> new ArrayList<>()).add(each);
       }
     }
     hanging.forEach((service, requests) -> report(service, requests, now));
+    reporter.verify(
+        KIND, open -> Health.ofAll(open.criteria().stream().map(it -> healthOf(open, it))), now);
+  }
+
+  /** The value has the process, the arrival of the request's report, and when the next is due. */
+  private static Criterion criterionOf(SampledSpan request) {
+    long due = request.arrivedAt() + request.ref().durationNanos() + ActivityLog.REPORT_DELAY;
+    String value =
+        request.node().process().run().hashCode() + " " + request.arrivedAt() + " " + due;
+    return new Criterion(request.node().name(), request.ref().name(), value, false);
+  }
+
+  /**
+   * A process reports its open requests, so it is healthy if it runs without such reports. Its
+   * successor must complete a request of the operation.
+   */
+  private Health healthOf(FindingReport open, Criterion criterion) {
+    long[] value = Stream.of(criterion.value().split(" ", -1)).mapToLong(Long::parseLong).toArray();
+    Node node = nodes.named(open.mesh(), criterion.node()).filter(Node::isUp).orElse(null);
+    if (node != null && node.process() != null && node.process().run().hashCode() == value[0]) {
+      long seenAt = node.activity().lastSeenAt();
+      boolean isForgotten = Math.max(node.activity().firstSeenAt(), node.missingAt()) > value[1];
+      return isForgotten && seenAt < value[2] ? Health.UNKNOWN : Health.healthy(seenAt);
+    }
+    TracedService service = graph.knownService(open.mesh(), open.subjects().get(0).text());
+    if (service == null) {
+      return Health.UNKNOWN;
+    }
+    OperationStats operation = graph.knownOperation(service, criterion.name());
+    long servedAt = service.failures.detector.lastObservedAt();
+    long completedAt =
+        operation != null
+            ? operation.failures.detector.lastObservedAt()
+            : WITHOUT_ROUTE.matcher(criterion.name()).matches() ? servedAt : value[1];
+    boolean isNoLongerCalled = servedAt - Math.max(completedAt, service.firstSeenAt) > RECENT;
+    return isNoLongerCalled ? Health.GONE : Health.healthy(completedAt);
   }
 
   private boolean hangs(SampledSpan request, TracedService service, long now) {
     long age = request.ref().durationNanos();
     OperationStats operation = graph.knownOperation(service, request.ref().name());
+    Optional<FindingReport> open = reporter.find(service.findingKey(KIND));
+    boolean isAlerting =
+        open.stream()
+            .flatMap(each -> each.criteria().stream())
+            .anyMatch(each -> each.name().equals(request.ref().name()));
     boolean isUnusual =
         operation == null
             ? WITHOUT_ROUTE.matcher(request.ref().name()).matches()
@@ -95,9 +148,10 @@ public final class HangingRequestRule implements Rule {
             : !operation.isLongPoll
                 && !LongPolls.isNamedLikeOne(operation.name)
                 && operation.totalTime.isSlow(age / FAR_BEYOND, 0);
-    return isUnusual
-        && age >= reporter.limits(service.findingKey(KIND)).nanos(Limit.FOR)
-        && (now - request.start() < RECENT || reporter.isOpen(service.findingKey(KIND)))
+    boolean lacksBaseline = operation == null || !operation.totalTime.isKnown();
+    return (isUnusual || (isAlerting && lacksBaseline))
+        && (isAlerting || age >= reporter.limits(service.findingKey(KIND)).nanos(Limit.FOR))
+        && (age + now - request.arrivedAt() < RECENT || open.isPresent())
         && HotSpot.time(
                 request.samples().stream().filter(HangingRequestRule::occupiesThread).toList())
             > age / 2.0;
@@ -121,9 +175,11 @@ public final class HangingRequestRule implements Rule {
             key,
             Confidence.CERTAIN,
             requests.stream().mapToLong(SampledSpan::start).min().orElseThrow(),
-            now,
+            requests.get(0).end() + now - requests.get(0).arrivedAt(),
             describe(service, requests, now),
-            requests.stream().limit(MAX_EXAMPLES).map(SampledSpan::ref).toList()),
+            requests.stream().limit(MAX_EXAMPLES).map(SampledSpan::ref).toList(),
+            requests.stream().map(HangingRequestRule::criterionOf).toList()),
+        HOLD,
         now);
     reporter
         .topology()
@@ -151,9 +207,7 @@ public final class HangingRequestRule implements Rule {
 
   /** That incident gets the hanging requests as its root cause instead. */
   private boolean hasAlert(TracedService service) {
-    return Stream.concat(
-            Stream.of(ServiceFaultKind.values()).map(ServiceFaultKind::label),
-            Stream.of(KindNames.AFFECTED_SERVICE))
+    return FaultReporter.KINDS.stream()
         .flatMap(kind -> reporter.find(service.findingKey(kind)).stream())
         .anyMatch(each -> !each.isHint());
   }

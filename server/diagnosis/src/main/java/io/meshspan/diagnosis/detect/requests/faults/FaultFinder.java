@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,8 +79,10 @@ final class FaultFinder {
    * Finds the faults.
    *
    * @param before the faults of the last evaluation
+   * @param isOpen whether a finding is open
    */
-  static List<ServiceFault> find(List<Signal> suspicious, List<ServiceFault> before) {
+  static List<ServiceFault> find(
+      List<Signal> suspicious, List<ServiceFault> before, Predicate<FindingKey> isOpen) {
     Map<Signal, GraphComponent> earlier = new HashMap<>();
     before.stream()
         .filter(fault -> fault.hasWitness)
@@ -105,7 +108,12 @@ final class FaultFinder {
         .values()
         .removeIf(
             each ->
-                !known.contains(each.findingKey()) && (mayBeHiccups(each) || isSmallBatch(each)));
+                !known.contains(each.findingKey())
+                    && !isOpen.test(each.findingKey())
+                    && (mayBeHiccups(each)
+                        || isSmallBatch(each)
+                        // A restored alert has these signals, and blames another component.
+                        || each.signals.stream().allMatch(signal -> signal.isResumed)));
     return List.copyOf(finder.faults.values());
   }
 

@@ -4,22 +4,23 @@ import io.meshspan.diagnosis.detect.requests.graph.BadRequest;
 import io.meshspan.diagnosis.detect.requests.graph.ClusterDirectory;
 import io.meshspan.diagnosis.detect.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.detect.requests.graph.Measure;
+import io.meshspan.diagnosis.detect.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.detect.requests.graph.Signal;
+import io.meshspan.diagnosis.detect.requests.graph.SignalCriteria;
 import io.meshspan.diagnosis.detect.requests.graph.Signals;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
-import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.model.names.KindNames;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +33,18 @@ import java.util.stream.Stream;
 public final class FaultReporter {
   private static final String AFFECTED = KindNames.AFFECTED_SERVICE;
 
+  /** The kinds of its findings. */
+  public static final List<String> KINDS =
+      Stream.concat(
+              Stream.of(ServiceFaultKind.values()).map(ServiceFaultKind::label),
+              Stream.of(AFFECTED))
+          .toList();
+
   private static final int MAX_FAULTS = 200;
   private static final int MAX_AFFECTED = 10;
 
   private final Signals signals;
+  private final SignalCriteria criteria;
   private final Reporter reporter;
   private final RequestObserver observer;
   private final FaultEdges edges;
@@ -46,6 +55,7 @@ public final class FaultReporter {
   private Map<FindingKey, Reported> before = Map.of();
 
   private List<ServiceFault> faults = List.of();
+  private Map<ServiceFault, Impact> impacts = Map.of();
 
   /**
    * A reported finding, its signals, and the key of its fault. For an affected service, that is the
@@ -54,9 +64,14 @@ public final class FaultReporter {
   private record Reported(Detection detection, List<Signal> signals, FindingKey fault) {}
 
   public FaultReporter(
-      Signals signals, ClusterDirectory clusters, RequestObserver observer, Reporter reporter) {
+      RequestGraph graph,
+      Signals signals,
+      ClusterDirectory clusters,
+      RequestObserver observer,
+      Reporter reporter) {
     this.observer = observer;
     this.signals = signals;
+    this.criteria = new SignalCriteria(graph, signals);
     this.reporter = reporter;
     this.edges = new FaultEdges(reporter.topology(), clusters);
   }
@@ -71,12 +86,19 @@ public final class FaultReporter {
    * @param orphanShare the share of spans whose parent is missing
    */
   public void evaluate(double orphanShare, long now) {
-    Set<Signal> newNormals = new HashSet<>();
-    signals.evaluate(now, newNormals::add);
+    List<FindingReport> open = openFindings().toList();
+    criteria.update(open, now);
+    signals.evaluate(
+        open.stream()
+            .filter(each -> !each.isHint())
+            .flatMap(this::signalsOf)
+            .collect(Collectors.toSet()),
+        now);
     List<Signal> suspicious = signals.suspicious().toList();
-    faults = FaultFinder.find(suspicious, faults);
+    faults = FaultFinder.find(suspicious, faults, reporter::isOpen);
     before = reported;
     reported = new LinkedHashMap<>();
+    impacts = new LinkedHashMap<>();
     observer.onFaults(Map.of());
     continueUnderNewBlame();
     if (!faults.isEmpty()) {
@@ -87,19 +109,48 @@ public final class FaultReporter {
             .filter(each -> !reported.containsKey(each.fault()) && isDisproved(each))
             .map(Reported::fault)
             .collect(Collectors.toSet());
-    before.forEach(
-        (findingKey, old) -> {
-          if (reported.containsKey(findingKey)) {
-            return;
-          }
-          if (disproved.contains(old.fault())) {
-            reporter
-                .find(findingKey)
-                .ifPresent(open -> reporter.withdraw(findingKey, open.since()));
-          } else {
-            end(findingKey, old.signals().stream().anyMatch(newNormals::contains), now);
-          }
-        });
+    for (FindingReport each : openFindings().toList()) {
+      FindingKey key = each.findingKey().stable();
+      Reported old = reported.containsKey(key) ? null : before.get(key);
+      if (old != null && disproved.contains(old.fault())) {
+        reporter.withdraw(key, each.since());
+      } else if (old != null && each.isHint()) {
+        reporter.answer(key, Health.recovered(now), now);
+      } else if (!each.isHint()
+          && !(reported.containsKey(key) && isCurrent(reported.get(key).signals(), now))) {
+        reporter.answer(key, criteria.healthOf(each, now), now);
+      }
+    }
+  }
+
+  private Stream<FindingReport> openFindings() {
+    return KINDS.stream().flatMap(kind -> reporter.open(kind).stream());
+  }
+
+  private static boolean isCurrent(List<Signal> some, long now) {
+    return some.stream().anyMatch(each -> each.isCurrent(now));
+  }
+
+  /** The signals of a finding, and of the operations that its fault degrades. */
+  private Stream<Signal> signalsOf(FindingReport finding) {
+    FindingKey key = finding.findingKey().stable();
+    return Stream.concat(
+        criteria.signalsOf(finding),
+        impacts.entrySet().stream()
+            .filter(each -> each.getKey().findingKey().equals(key))
+            .flatMap(
+                each -> Stream.concat(each.getKey().signals.stream(), each.getValue().signals())));
+  }
+
+  /** Makes the present level of a fault, and of its impact, the baseline. */
+  public void accept(FindingReport accepted, long now) {
+    if (KINDS.contains(accepted.kind())) {
+      signalsOf(accepted)
+          .distinct()
+          .filter(each -> each.detector.isSuspicious())
+          .toList()
+          .forEach(each -> signals.accept(each, now));
+    }
   }
 
   /** A finding whose blame has moved to another component keeps its incident and its alert. */
@@ -132,35 +183,19 @@ public final class FaultReporter {
             .allMatch(each -> each.measure == Measure.STALLS && each.detector.isChanged());
   }
 
-  private void end(FindingKey findingKey, boolean isNewNormal, long now) {
-    reporter
-        .find(findingKey)
-        .filter(open -> isNewNormal)
-        .ifPresent(
-            open -> {
-              String text = Sentence.NEW_NORMAL.with(Duration.ofNanos(now - open.since())).text();
-              reporter.annotate(
-                  findingKey,
-                  Stream.concat(open.notes().stream(), Stream.of(new Note(Note.Type.ENDING, text)))
-                      .toList());
-            });
-    reporter.expire(findingKey);
-  }
-
   private void report(
       Map<Degradation.Symptom, List<Degradation>> degradations, double orphanShare, long now) {
-    Map<ServiceFault, Impact> impacts = new LinkedHashMap<>();
     List<ServiceFault> ordered = faults.size() > MAX_FAULTS ? inTurns() : faults;
     int listed = Math.min(ordered.size(), MAX_FAULTS);
     for (ServiceFault fault : ordered.subList(0, listed)) {
-      reporter.find(fault.findingKey()).ifPresent(open -> fault.since = open.since());
+      reporter.find(fault.findingKey()).ifPresent(open -> fault.setStart(open.since()));
       impacts.put(fault, new Impact(fault, degradations));
     }
     FaultCauses causes =
         new FaultCauses(impacts, fault -> observer.bottleneckOf(fault, now), orphanShare);
     for (ServiceFault fault : ordered.subList(listed, ordered.size())) {
       Confidence confidence = FaultConfidence.of(fault, new Impact(fault, degradations), causes);
-      reporter.fold(detectionOf(fault, confidence), FindingLog.HOLD, now);
+      reporter.fold(detectionOf(fault, confidence, List.of()), FindingLog.HOLD, now);
     }
     Map<ServiceFault, FindingKey> findingKeys = new LinkedHashMap<>();
     impacts.forEach(
@@ -211,21 +246,36 @@ public final class FaultReporter {
         .toList();
   }
 
-  private static Detection detectionOf(ServiceFault fault, Confidence confidence) {
+  private static Detection detectionOf(
+      ServiceFault fault, Confidence confidence, List<Criterion> toRecover) {
     return new Detection(
         fault.keyWithSubjects(),
         confidence,
-        fault.since,
-        fault.lastSeen(),
+        fault.start(),
+        fault.spanTime(fault.lastSeen()),
         FaultText.of(fault),
-        evidence(fault.main().examples()));
+        evidence(fault.main().examples()),
+        toRecover);
   }
 
   /** Reports a fault, and returns the key of its finding. */
   private FindingKey report(ServiceFault fault, Impact impact, Confidence confidence, long now) {
     FindingKey findingKey = fault.findingKey();
-    report(detectionOf(fault, confidence), fault.signals, findingKey, now);
-    if (fault.main().detector.isOngoing() && hasNewEvidence(findingKey, fault.lastSeen())) {
+    if (hasNewEvidence(findingKey, fault.spanTime(fault.lastSeen()))) {
+      Signal strongest = fault.strongest();
+      Stream.concat(fault.signals.stream(), impact.signals())
+          .forEach(each -> each.strongest = strongest);
+    }
+    // A pooled signal depends on the baselines of its operations.
+    List<Criterion> toRecover =
+        Stream.concat(fault.examples().stream().map(BadRequest::narrowest), fault.signals.stream())
+            .distinct()
+            .filter(each -> !each.detector.isChanged() || fault.signals.contains(each))
+            .map(criteria::of)
+            .toList();
+    Detection detection = detectionOf(fault, confidence, toRecover);
+    report(detection, fault.signals, findingKey, now);
+    if (fault.main().detector.isOngoing() && hasNewEvidence(findingKey, detection.lastSeen())) {
       reporter.annotate(findingKey, Notes.of(fault, impact, now));
     }
     return findingKey;
@@ -233,7 +283,7 @@ public final class FaultReporter {
 
   /**
    * Without new bad requests, repeats the previous report. The last signals of a fading fault would
-   * misrepresent it.
+   * misrepresent it. Without any requests, only a hint is repeated.
    */
   private void report(Detection detection, List<Signal> itsSignals, FindingKey fault, long now) {
     FindingKey findingKey = detection.findingKey().stable();
@@ -241,7 +291,10 @@ public final class FaultReporter {
         hasNewEvidence(findingKey, detection.lastSeen())
             ? detection
             : before.get(findingKey).detection();
-    reporter.report(latest, now);
+    if (isCurrent(itsSignals, now)
+        || reporter.find(findingKey).filter(FindingReport::isHint).isPresent()) {
+      reporter.report(latest, now);
+    }
     reported.put(findingKey, new Reported(latest, itsSignals, fault));
   }
 
@@ -276,24 +329,30 @@ public final class FaultReporter {
     for (Degradation degradation : degradations) {
       Signal signal = degradation.signal();
       FindingKey findingKey = signal.service.findingKey(AFFECTED);
-      if (reporter
-          .find(findingKey)
-          .filter(open -> open.since() < fault.since - FaultCauses.PROMPT)
-          .isPresent()) {
-        reporter.end(findingKey, fault.since); // an earlier fault has caused that finding
+      long age = signal.service.spanAge();
+      boolean isOfEarlierFault =
+          reporter
+              .find(findingKey)
+              .filter(open -> open.since() + age < fault.since - FaultCauses.PROMPT)
+              .isPresent();
+      if (isOfEarlierFault && reporter.hasOpenCause(findingKey)) {
+        continue;
+      } else if (isOfEarlierFault) {
+        reporter.answer(findingKey, Health.recovered(now, fault.since - age), now);
         before.remove(findingKey);
       }
       report(
           new Detection(
               findingKey,
               confidence.get(),
-              Math.max(fault.since, signal.changePoint().since()),
-              signal.changePoint().lastBad(),
+              Math.max(fault.since, signal.changePoint().since()) - age,
+              signal.changePoint().lastBad() - age,
               Sentence.AFFECTED.with(
                   signal.service.name(),
                   degradation.cause().at().name(),
                   FaultText.degradation(degradation)),
-              evidence(degradation.examples())),
+              evidence(degradation.examples()),
+              List.of(criteria.of(signal))),
           List.of(signal),
           cause,
           now);

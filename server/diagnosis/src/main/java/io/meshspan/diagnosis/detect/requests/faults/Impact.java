@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.requests.faults;
 
 import io.meshspan.diagnosis.detect.requests.graph.BadRequest;
 import io.meshspan.diagnosis.detect.requests.graph.GraphComponent;
+import io.meshspan.diagnosis.detect.requests.graph.Signal;
 import io.meshspan.diagnosis.detect.requests.graph.TracedService;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,6 +69,10 @@ final class Impact {
 
   Set<GraphComponent> reached() {
     return reached;
+  }
+
+  Stream<Signal> signals() {
+    return degraded.stream().map(Degradation::signal);
   }
 
   Stream<BadRequest> examples() {

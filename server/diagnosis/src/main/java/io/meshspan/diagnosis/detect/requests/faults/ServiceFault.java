@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.detect.requests.graph.GraphComponent;
 import io.meshspan.diagnosis.detect.requests.graph.Signal;
 import io.meshspan.diagnosis.finding.FindingKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +27,11 @@ public final class ServiceFault {
   /** Whether other calls show that this end of its edges is at fault. */
   boolean hasWitness;
 
-  /** When its finding began. */
+  /** When its finding began, in the backend's time. */
   public long since = Long.MAX_VALUE;
+
+  /** How far the times of its spans, and so of its finding, are behind the backend's. */
+  private long spanAge;
 
   /** Computed on first use, after the last signal was added. */
   private double evidence;
@@ -73,6 +77,7 @@ public final class ServiceFault {
 
   void add(Signal signal, boolean isWitnessed) {
     hasWitness |= isWitnessed;
+    spanAge = signals.isEmpty() ? signal.service.spanAge() : spanAge;
     signals.add(signal);
     long counted = signal.changePoint().since();
     since = Math.min(since, counted);
@@ -81,6 +86,31 @@ public final class ServiceFault {
     }
   }
 
+  /** Converts a time of the backend to that of its spans. */
+  public long spanTime(long at) {
+    return at - spanAge;
+  }
+
+  /** When it began, by the clock of its spans. */
+  public long start() {
+    return spanTime(since);
+  }
+
+  void setStart(long start) {
+    since = start + spanAge;
+  }
+
+  /** Returns the signal with the most bad requests. A narrow one is not diluted by good ones. */
+  Signal strongest() {
+    return Collections.max(
+        signals,
+        Comparator.comparingDouble(
+            each ->
+                (each.label.isEmpty() ? NEARLY : 1)
+                    * (double) each.changePoint().badObservations()));
+  }
+
+  /** When its latest bad request ended, in the backend's time. */
   public long lastSeen() {
     return signals.stream().mapToLong(each -> each.changePoint().lastBad()).max().orElse(since);
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * An example of a slow or failed request.
  *
+ * @param end in the backend's time, once a signal keeps it
  * @param label the operation or call that was measured
  * @param value the measured time; 0 for a failure
  * @param usual the median of the baseline
@@ -41,17 +42,8 @@ public record BadRequest(
     this(span, end, label, value, usual, outcome, error, blamed, narrowest, Optional.empty());
   }
 
-  BadRequest with(Consumption consumption) {
+  BadRequest with(Optional<Consumption> consumption, long spanAge) {
     return new BadRequest(
-        span,
-        end,
-        label,
-        value,
-        usual,
-        outcome,
-        error,
-        blamed,
-        narrowest,
-        Optional.of(consumption));
+        span, end + spanAge, label, value, usual, outcome, error, blamed, narrowest, consumption);
   }
 }

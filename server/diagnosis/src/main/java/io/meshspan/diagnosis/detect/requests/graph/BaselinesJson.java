@@ -98,7 +98,7 @@ public final class BaselinesJson {
     return json;
   }
 
-  private static ArrayNode callee(GraphComponent callee, ArrayNode rows) {
+  static ArrayNode callee(GraphComponent callee, ArrayNode rows) {
     return rows.addArray()
         .add(callee.mesh().name())
         .add(callee.name())
@@ -158,14 +158,14 @@ public final class BaselinesJson {
     }
   }
 
-  private static GraphComponent callee(JsonNode row, RequestGraph graph, long now) {
+  static GraphComponent callee(JsonNode row, RequestGraph graph, long now) {
     MeshId mesh = new MeshId(text(row, 0));
     return text(row, 2).equals(SERVICE)
         ? graph.service(mesh, text(row, 1), now)
         : graph.dependency(mesh, text(row, 1), CallTarget.Type.valueOf(text(row, 2)), now);
   }
 
-  private static String text(JsonNode row, int index) {
+  static String text(JsonNode row, int index) {
     return row.required(index).asText();
   }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.detect.requests.graph;
 
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.support.Texts;
@@ -69,7 +70,10 @@ public final class CallPatterns {
     Entry own = null;
     for (Entry each : entries) {
       own = each.bits == bits ? each : own;
-      each.signal = each.signal != null && each.signal.isActive() ? each.signal : null;
+      each.signal =
+          each.signal != null && (each.signal.isActive() || each.signal.newNormalAt != NEVER)
+              ? each.signal
+              : null;
     }
     if (own == null && entries.size() < MAX_PATTERNS) {
       own = new Entry(bits);

@@ -23,10 +23,10 @@ public final class CallStats {
     this.operation = operation;
     this.name = name;
     this.time = new DurationBaseline(edge.callee instanceof TracedService);
-    this.slow = new Signal(measure, edge.caller, edge, name);
+    this.slow = new Signal(measure, edge.caller, edge, name, this);
     this.failures =
         edge.callee instanceof TracedService
             ? null
-            : new Signal(Measure.CALL_FAILURE, edge.caller, edge, name);
+            : new Signal(Measure.CALL_FAILURE, edge.caller, edge, name, this);
   }
 }

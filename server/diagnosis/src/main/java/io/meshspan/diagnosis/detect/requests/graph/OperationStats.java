@@ -57,6 +57,7 @@ public final class OperationStats {
     if (passedFailures == null && isPassedFailure) {
       passedFailures = new Signal(Measure.PASSED_FAILURE, service, null, name);
       passedFailures.detector.resetHistory(requestsBefore, 0);
+      passedFailures.detector.inheritAccepted(degradation.detector);
     }
     requestsBefore++;
     return Optional.ofNullable(passedFailures);

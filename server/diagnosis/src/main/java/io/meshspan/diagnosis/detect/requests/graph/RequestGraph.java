@@ -9,6 +9,7 @@ import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Environments;
 import io.meshspan.diagnosis.support.OperationNames;
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.Figure;
@@ -145,6 +146,7 @@ public final class RequestGraph {
       lastProcess = process;
     }
     process.node = node;
+    process.onSpanAge(now - Times.bounded(span.endEpochNanos()));
     process.usedAt = now;
     process.service.usedAt = now;
     return process;
@@ -166,7 +168,7 @@ public final class RequestGraph {
     service.version = added.version;
   }
 
-  TracedService service(MeshId mesh, String name, long now) {
+  public TracedService service(MeshId mesh, String name, long now) {
     return services.getOrAdd(new Name(mesh, name), any -> new TracedService(mesh, name, now), now);
   }
 
@@ -244,9 +246,14 @@ public final class RequestGraph {
     return services.values();
   }
 
+  /** Returns null unless the service has sent spans, or has a stored baseline. */
+  public TracedService knownService(MeshId mesh, String name) {
+    return services.get(new Name(mesh, name));
+  }
+
   /** The figures of a service's recent requests. */
   public List<Figure> figures(MeshId mesh, String name, long now) {
-    TracedService service = services.get(new Name(mesh, name));
+    TracedService service = knownService(mesh, name);
     return service == null ? RecentRequests.UNKNOWN : service.recent.figures(now);
   }
 

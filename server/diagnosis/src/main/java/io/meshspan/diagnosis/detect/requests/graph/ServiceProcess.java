@@ -17,6 +17,7 @@ public final class ServiceProcess {
   /** Slow requests that are closer together belong to one slowdown. */
   private static final long MAX_GAP = 10 * SECOND;
 
+  private static final long MAX_AGE = 60 * SECOND;
   private static final int MAX_VERSION = 60;
 
   /** Resource attributes that say where a replica runs, widest first. */
@@ -37,6 +38,7 @@ public final class ServiceProcess {
 
   Node node;
   long usedAt;
+  private long spanAge;
   private long slowSince = NEVER;
   private long lastSlow = NEVER;
   private final long warmAt;
@@ -45,6 +47,7 @@ public final class ServiceProcess {
     this.service = service;
     this.node = node;
     this.failures = new Signal(Measure.OWN_FAILURE, service, null, "", this);
+    failures.detector.inheritAccepted(service.failures.detector);
     this.version = versionOf(resource);
     this.places =
         PLACES.stream()
@@ -65,6 +68,23 @@ public final class ServiceProcess {
             .findFirst()
             .orElse("");
     return Texts.shortened(version, MAX_VERSION);
+  }
+
+  /** Records how long after its end a span has arrived. */
+  void onSpanAge(long age) {
+    if (Math.abs(age) < MAX_AGE / 2) {
+      spanAge = 0;
+    } else if (Math.abs(age - spanAge) > MAX_AGE || (spanAge != 0 && age < spanAge)) {
+      spanAge = age;
+    }
+  }
+
+  /**
+   * What turns the times of its spans into the backend's, which detectors use. It is 0 unless its
+   * clock is wrong, or its spans are delayed, by over a minute.
+   */
+  public long spanAge() {
+    return spanAge;
   }
 
   public Node node() {

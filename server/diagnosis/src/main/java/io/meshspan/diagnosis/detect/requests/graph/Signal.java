@@ -1,10 +1,12 @@
 package io.meshspan.diagnosis.detect.requests.graph;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.baseline.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.baseline.changepoint.ChangePoint;
+import io.meshspan.diagnosis.baseline.changepoint.DurationBaseline;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +27,8 @@ public final class Signal {
 
   public final ChangeDetector detector = new ChangeDetector();
 
-  /** The process or operation that it belongs to, if findings need that; else null. */
-  private final Object owner;
+  /** The process, operation or call that it belongs to, if findings need that; else null. */
+  final Object owner;
 
   /** Null while the detector is idle. */
   Deque<BadRequest> examples;
@@ -37,6 +39,27 @@ public final class Signal {
   /** Whether the signals of a callee have accounted for its present change. */
   public boolean isExplained;
 
+  /** Whether an open alert depends on it. */
+  public boolean isAlerting;
+
+  /** Whether its present change was restored from an alert. */
+  public boolean isResumed;
+
+  /** The signal that shows most of the same fault; null if there is none. */
+  public Signal strongest;
+
+  /** When its latest change ended with good requests; {@code NEVER} if it ended otherwise. */
+  long recoveredAt = NEVER;
+
+  /** When the latest bad request of a change ended, and when the latest request arrived. */
+  long lastBad = NEVER;
+
+  long observedAt = NEVER;
+
+  /** For how long its service has served only other requests, and when it last served one. */
+  long quiet;
+
+  long servedAt = NEVER;
   long lastTrace;
   long newNormalAt = NEVER;
   private float usualBatch;
@@ -59,6 +82,18 @@ public final class Signal {
 
   public Optional<OperationStats> operation() {
     return owner instanceof OperationStats stats ? Optional.of(stats) : Optional.empty();
+  }
+
+  /** The baseline that decides which of its requests are slow, unless it pools several. */
+  Optional<DurationBaseline> durations() {
+    return owner instanceof CallStats call && !measure.isOfFailures()
+        ? Optional.of(call.time)
+        : operation().map(each -> measure == Measure.OWN_TIME ? each.ownTime : each.totalTime);
+  }
+
+  /** Whether its requests still arrive. Otherwise its change is only a memory. */
+  public boolean isCurrent(long now) {
+    return now - observedAt < Math.min(5 * MINUTE, MINUTE / 2 + 3 * changePoint().meanGap());
   }
 
   public boolean isPooled() {

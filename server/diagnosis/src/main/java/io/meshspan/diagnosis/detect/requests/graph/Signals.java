@@ -1,11 +1,13 @@
 package io.meshspan.diagnosis.detect.requests.graph;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.baseline.changepoint.ChangeDetector;
-import io.meshspan.diagnosis.baseline.changepoint.ChangePoint;
+import io.meshspan.diagnosis.baseline.changepoint.ChangeDetector.AlertStage;
 import io.meshspan.diagnosis.baseline.changepoint.ChangePolicy;
+import io.meshspan.diagnosis.baseline.changepoint.DurationBaseline;
 import io.meshspan.diagnosis.baseline.changepoint.Observation;
 import io.meshspan.diagnosis.support.Consumption;
 import io.meshspan.diagnosis.support.SpanKeys;
@@ -15,19 +17,21 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Passes observations to signals, and evaluates the signals with a recent bad one. */
 public final class Signals {
-  /** A slowdown that lasts this long is the new normal. */
-  public static final long SLOWDOWN_NORMAL_AFTER = 60 * MINUTE;
+  /** A slowdown that lasts this long without an alert is the new normal. */
+  private static final long SLOWDOWN_NORMAL_AFTER = 60 * MINUTE;
 
-  public static final long FAILURES_NORMAL_AFTER = 24 * 60 * MINUTE;
+  private static final long FAILURES_NORMAL_AFTER = 24 * 60 * MINUTE;
 
   /**
    * Some healthy operations answer with errors this often. More is a fault, even if it was always
@@ -37,6 +41,9 @@ public final class Signals {
 
   /** An operation is no longer called after this time, which covers common timeouts. */
   private static final long MIN_QUIET = 30 * SECOND;
+
+  /** A consumer without messages may be stuck, so it gets this long. */
+  private static final long MAX_QUIET = 15 * MINUTE;
 
   /** Chance makes one gap in 20,000 this many times as long as the mean. */
   private static final int QUIET_GAPS = 10;
@@ -110,6 +117,7 @@ public final class Signals {
       return;
     }
     signal.lastTrace = trace;
+    signal.observedAt = process.usedAt;
     if (observation.isBad() && !signal.isActive()) {
       // Pooled signals show the fault of any busy operation, and a flood of names adds none.
       if (active.size() >= (signal.isPooled() ? 2 * MAX_ACTIVE : MAX_ACTIVE)) {
@@ -122,7 +130,9 @@ public final class Signals {
     signal.detector.add(observation);
     boolean isConsumer = request.kind() == SpanKind.CONSUMER;
     if (observation.isBad() && signal.wantsExample(observation.end())) {
-      signal.addExample(isConsumer ? example.get().with(Consumption.of(request)) : example.get());
+      Optional<Consumption> consumed =
+          isConsumer ? Optional.of(Consumption.of(request)) : Optional.empty();
+      signal.addExample(example.get().with(consumed, process.spanAge()));
     } else if (isConsumer && !observation.isBad() && !signal.detector.isSuspicious()) {
       signal.learnBatch(Consumption.messagesOf(request));
     }
@@ -131,25 +141,67 @@ public final class Signals {
     }
   }
 
-  /** Evaluates the detectors, and passes on the signals whose change has become the new normal. */
-  public void evaluate(long now, Consumer<Signal> onNewNormal) {
+  /** Continues a change that an earlier run of the backend has saved. */
+  void resume(Signal signal, String change, long now) {
+    signal.detector.resume(change, now);
+    signal.isResumed = true;
+    signal.examples = new ArrayDeque<>(2);
+    active.add(signal);
+  }
+
+  /** Makes the present level of a signal its baseline, and of others that show the same fault. */
+  public void accept(Signal accepted, long now) {
+    List<Signal> others =
+        suspicious().filter(each -> !each.isAlerting && showsSameFault(each, accepted)).toList();
+    for (Signal each : Stream.concat(Stream.of(accepted), others.stream()).toList()) {
+      each.detector.accept();
+      each.newNormalAt = now;
+      each.recoveredAt = NEVER;
+      if (each.measure != Measure.DEGRADATION && each.durations().isPresent()) {
+        each.durations().ifPresent(DurationBaseline::reset);
+        each.detector.resetHistory(0, 0);
+      }
+    }
+  }
+
+  private static boolean showsSameFault(Signal other, Signal signal) {
+    return other.service.equals(signal.service)
+        && switch (other.measure) {
+          case STALLS -> !signal.measure.isOfFailures();
+          case PASSED_FAILURE -> other.label.equals(signal.label);
+          default -> other.measure == signal.measure && Objects.equals(other.edge, signal.edge);
+        };
+  }
+
+  /** Evaluates the detectors, given the signals on which open alerts depend. */
+  public void evaluate(Set<Signal> alerting, long now) {
     Map<TracedService, Long> lastHarm = new HashMap<>();
     active.stream()
         .filter(each -> each.detector.isChanged() && each.measure != Measure.SKIPPED_CALLS)
         .forEach(each -> lastHarm.merge(each.service, each.changePoint().lastBad(), Math::max));
     for (Iterator<Signal> all = active.iterator(); all.hasNext(); ) {
       Signal signal = all.next();
-      ChangeDetector.State state = signal.detector.evaluate(policyOf(signal), now);
-      if (state == ChangeDetector.State.CHANGED
-          && isNoLongerCalled(signal, lastHarm.getOrDefault(signal.service, now))) {
-        state = signal.detector.abandon();
+      boolean wasChanged = signal.detector.isChanged();
+      signal.isAlerting = wasChanged && alerting.contains(signal);
+      signal.lastBad = wasChanged ? signal.changePoint().lastBad() : signal.lastBad;
+      ChangeDetector.State state = signal.detector.evaluate(policyOf(signal), alertOf(signal), now);
+      if (wasChanged) {
+        signal.recoveredAt = signal.detector.isChanged() ? NEVER : now;
       }
+      if (signal.detector.isChanged()
+          && (signal.isAlerting || state == ChangeDetector.State.CHANGED)
+          && isNoLongerCalled(signal, lastHarm.getOrDefault(signal.service, now), now)) {
+        state = signal.detector.abandon();
+        // Other replicas serve the requests of one that has left.
+        signal.recoveredAt = signal.process().isPresent() ? now : NEVER;
+      }
+      signal.isAlerting &= signal.detector.isChanged();
+      signal.isResumed &= signal.isAlerting;
       signal.isExplained &= state == ChangeDetector.State.CHANGED;
       updateComparison(signal);
 
       if (state == ChangeDetector.State.NEW_NORMAL) {
         signal.newNormalAt = now;
-        onNewNormal.accept(signal);
       }
       if (state == ChangeDetector.State.NEW_NORMAL || state == ChangeDetector.State.IDLE) {
         signal.examples = null;
@@ -158,23 +210,33 @@ public final class Signals {
     }
   }
 
-  /**
-   * Whether a service has gone on serving requests without harm, and without this signal's. A
-   * consumer that gets no further messages may be stuck, so that is no recovery.
-   */
-  private static boolean isNoLongerCalled(Signal signal, long lastHarm) {
-    ChangePoint change = signal.changePoint();
-    long quiet =
-        signal.service.failures.detector.lastObservedAt()
-            - Math.max(lastHarm, signal.detector.lastObservedAt());
-    long gap = (change.lastBad() - change.since()) / Math.max(1, change.badObservations());
-    return quiet > Math.max(MIN_QUIET, QUIET_GAPS * gap)
-        && signal.measure != Measure.QUEUE_WAIT
-        && signal.examples().stream()
-            .allMatch(
-                each ->
-                    each.consumed().isEmpty()
-                        && quiet > QUIET_DURATIONS * each.span().durationNanos());
+  private static AlertStage alertOf(Signal signal) {
+    if (!signal.isAlerting) {
+      return AlertStage.NONE;
+    }
+    return signal.strongest != null && signal.strongest.recoveredAt - signal.lastBad > MIN_QUIET / 3
+        ? AlertStage.ENDING
+        : AlertStage.FIRING;
+  }
+
+  /** Whether a service has gone on serving requests without harm, and without this signal's. */
+  private static boolean isNoLongerCalled(Signal signal, long lastHarm, long now) {
+    long servedAt = signal.service.failures.detector.lastObservedAt();
+    long gap = signal.changePoint().meanGap();
+    // A gap in the data does not count.
+    long step = Math.min(servedAt - signal.servedAt, Math.max(MIN_QUIET / 3, gap));
+    long sinceCalled = servedAt - Math.max(lastHarm, signal.detector.lastObservedAt());
+    signal.quiet = Math.max(0, Math.min(sinceCalled, signal.quiet + step));
+    signal.servedAt = servedAt;
+    boolean mayStillCome =
+        signal.measure == Measure.QUEUE_WAIT
+            || signal.examples().stream()
+                .anyMatch(
+                    each ->
+                        each.consumed().isPresent()
+                            || signal.quiet <= QUIET_DURATIONS * each.span().durationNanos());
+    return signal.quiet > Math.max(mayStillCome ? MAX_QUIET : MIN_QUIET, QUIET_GAPS * gap)
+        && (!signal.isAlerting || signal.service.activeProcesses().anyMatch(it -> it.isWarm(now)));
   }
 
   private ChangePolicy policyOf(Signal signal) {

@@ -109,6 +109,14 @@ public final class TracedService extends GraphComponent {
     return processes.stream().filter(each -> usedAt - each.usedAt < 30 * SECOND);
   }
 
+  /** The {@link ServiceProcess#spanAge} of its most punctual replica. */
+  public long spanAge() {
+    return activeProcesses()
+        .mapToLong(ServiceProcess::spanAge)
+        .reduce((one, other) -> Math.abs(one) <= Math.abs(other) ? one : other)
+        .orElse(0);
+  }
+
   /** Whether it has served a request or consumed a message. */
   public boolean hasOperations() {
     return operations > 0;

@@ -5,13 +5,19 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.detect.requests.activity.ActivityLog;
 import io.meshspan.diagnosis.detect.requests.activity.HotSpot;
 import io.meshspan.diagnosis.detect.requests.activity.SampledSpan;
 import io.meshspan.diagnosis.detect.requests.graph.RequestGraph;
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.Subject;
@@ -25,12 +31,14 @@ import io.meshspan.diagnosis.support.OperationNames;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
-import io.meshspan.diagnosis.topology.node.ServiceNodes;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.MeshId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,9 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +63,17 @@ public final class JobRule implements Rule {
   /** A schedule for business hours ends at a full hour, which in some time zones is a half. */
   private static final long END_OF_HOURS = 30 * MINUTE;
 
-  /** As for failing requests. */
-  private static final long NORMAL_AFTER = DAY;
+  /** The last run of a rarer job is too often close to such a time by chance. */
+  private static final long MAX_INTERVAL_OF_HOURS = 10 * MINUTE + 10 * SECOND;
+
+  /** Such a schedule resumes within this time, even after a long weekend. */
+  private static final long LONG_WEEKEND = 4 * DAY;
+
+  /** A job that has not been missed is forgotten this long after it was due. */
+  private static final long RETENTION = 8 * DAY;
+
+  /** A process that has just started gets at most this long for its first run. */
+  private static final long MAX_FIRST_RUN = 10 * MINUTE;
 
   /** A job that only writes may have nothing to write. */
   private static final Pattern READ = Pattern.compile("(?i)(select|get|find|scan)\\b");
@@ -67,11 +82,18 @@ public final class JobRule implements Rule {
   private static final Pattern OF_POOL =
       Pattern.compile("(?i)cleaner|evict|housekeeper|keep.?alive");
 
+  private final Nodes nodes;
   private final Reporter reporter;
   private final RequestGraph graph;
   private final ActivityLog activities;
   private final BiConsumer<FindingKey, Note> onCause;
-  private final BoundedMap<Key, Schedule> schedules;
+  private final BoundedMap<Schedule.Key, Schedule> schedules =
+      new BoundedMap<Schedule.Key, Schedule>(MAX_SCHEDULES, each -> each.completedAt, () -> {})
+          .rankedBy(each -> each.hasAlert ? 2 : each.isRegular() ? 1 : 0);
+
+  /** By job, a node's latest run. */
+  private final BoundedMap<Key, Schedule.Run> runs =
+      new BoundedMap<>(MAX_SCHEDULES, Schedule.Run::end, () -> {});
 
   /** By thread, the end of its latest call without a parent. */
   private final BoundedMap<Key, Long> calledAt =
@@ -86,11 +108,11 @@ public final class JobRule implements Rule {
 
   private record Key(Node node, String name) {}
 
-  /** A job of a service, or of a cluster. */
-  private record Job(Object owner, String name) {}
+  private record Job(Object cluster, String name) {}
 
   /** The consumer gets the cause of a finding, if a run hangs. */
   public JobRule(
+      Nodes nodes,
       Reporter reporter,
       RequestGraph graph,
       ActivityLog activities,
@@ -99,9 +121,7 @@ public final class JobRule implements Rule {
     this.graph = graph;
     this.activities = activities;
     this.onCause = onCause;
-    schedules =
-        new BoundedMap<Key, Schedule>(MAX_SCHEDULES, each -> each.completedAt, () -> {})
-            .sparing(Schedule::isRegular);
+    this.nodes = nodes;
   }
 
   @Override
@@ -132,14 +152,14 @@ public final class JobRule implements Rule {
 
   private void onRun(Span run, Node node, boolean beginsRun, long now) {
     Key key = new Key(node, OperationNames.withoutIds(run.name()));
-    Schedule schedule = schedules.get(key);
-    if (schedule == null || !schedule.isOfRunningProcess()) {
-      schedule = new Schedule(node, key.name(), now);
-      schedules.put(key, schedule, now);
-    }
+    Schedule schedule =
+        schedules.getOrAdd(
+            new Schedule.Key(node.mesh(), node.service().name(), key.name()),
+            job -> new Schedule(job, now),
+            now);
     Job job = new Job(node.clusterKey(), key.name());
     schedule.countTurn(schedule.equals(latest.get(job)), now);
-    schedule.add(run, beginsRun, now);
+    runs.put(key, schedule.add(run, node, runs.get(key), beginsRun, now), now);
     latest.put(job, schedule, now);
   }
 
@@ -148,8 +168,12 @@ public final class JobRule implements Rule {
     skippedAt = now;
   }
 
-  private static FindingKey keyOf(ServiceNodes service) {
-    return FindingKey.of(service.mesh(), KIND, new Subject.OfService(service.name()));
+  private static FindingKey keyOf(MeshId mesh, String service) {
+    return FindingKey.of(mesh, KIND, new Subject.OfService(service));
+  }
+
+  private static Schedule.Key keyOf(FindingReport finding, Criterion job) {
+    return new Schedule.Key(finding.mesh(), finding.subjects().get(0).text(), job.name());
   }
 
   @Override
@@ -158,61 +182,102 @@ public final class JobRule implements Rule {
       return;
     }
     evaluatedAt = now;
-    calledAt.values().removeIf(at -> now - at > MINUTE);
-    latest.values().removeIf(it -> !it.isOfRunningProcess());
-    ToLongFunction<Schedule> completedAt = completedAnywhere();
-    schedules.values().removeIf(it -> isObsolete(it, completedAt.applyAsLong(it), now));
-    schedules.values().stream()
-        .filter(each -> each.isRegular() && isOverdue(each, completedAt.applyAsLong(each)))
-        .collect(
-            Collectors.groupingBy(it -> it.node.service(), LinkedHashMap::new, Collectors.toList()))
-        .forEach((service, stopped) -> report(keyOf(service), stopped, now));
+    reporter.verify(
+        KIND,
+        open -> Health.ofAll(open.criteria().stream().map(it -> healthOf(open, it, now))),
+        now);
+    schedules
+        .values()
+        .removeIf(it -> !it.hasAlert && now - it.completedAt > it.overdueAfter(0) + RETENTION);
+    Map<FindingKey, List<Node>> replicas = new HashMap<>();
+    for (Node node : schedules.size() == 0 ? List.<Node>of() : nodes.all()) {
+      if (node.isUp() && node.process() != null && node.sampling().keepsAll()) {
+        FindingKey key = keyOf(node.mesh(), node.service().name());
+        replicas.computeIfAbsent(key, any -> new ArrayList<>()).add(node);
+      }
+    }
+    Map<FindingKey, List<Schedule>> stopped = new LinkedHashMap<>();
+    for (Schedule job : schedules.values()) {
+      FindingKey key = keyOf(job.key.mesh(), job.key.service());
+      if (isOverdue(job, key, replicas.getOrDefault(key, List.of()), now)) {
+        stopped.computeIfAbsent(key, any -> new ArrayList<>()).add(job);
+      }
+    }
+    stopped.forEach((key, jobs) -> report(key, jobs, replicas.get(key), now));
+  }
+
+  /** Only a completed run is a recovery. The finding has the schedule, in case that was lost. */
+  private Health healthOf(FindingReport open, Criterion criterion, long now) {
+    Schedule stored = Schedule.restore(keyOf(open, criterion), criterion.value(), now);
+    Schedule job = schedules.get(stored.key);
+    if (job != null && job.completedEnd > stored.completedEnd) {
+      return Health.recovered(now);
+    } else if (job == null || job.completedEnd < stored.completedEnd) {
+      job = stored;
+      schedules.put(job.key, job, now);
+    }
+    job.hasAlert |= !open.isHint();
+    return Health.UNKNOWN;
+  }
+
+  /** The job is gone on purpose. If it does return, its pause becomes part of its schedule. */
+  @Override
+  public void accept(FindingReport accepted, long now) {
+    for (Criterion each :
+        accepted.kind().equals(KIND) ? accepted.criteria() : List.<Criterion>of()) {
+      Schedule job = schedules.get(keyOf(accepted, each));
+      if (job != null && job.missed > 0) {
+        job.isRetired = true;
+        job.hasAlert = false;
+      }
+    }
+  }
+
+  /** Counts only the time in which a replica has sent other spans: one that shuts down does not. */
+  private boolean isOverdue(Schedule job, FindingKey key, List<Node> replicas, long now) {
+    boolean isAlerting = job.hasAlert && reporter.isOpen(key);
+    long steadyAt = Long.MAX_VALUE;
+    long seenAt = NEVER;
+    for (Node node : replicas) {
+      if (isAlerting || job.isOfVersionOf(node)) {
+        steadyAt = Math.min(steadyAt, Math.max(node.steadyAt(), node.activity().firstSeenAt()));
+        seenAt = Math.max(seenAt, node.activity().lastSeenAt());
+        followMove(job, node);
+      }
+    }
+    steadyAt = Math.max(steadyAt, skippedAt);
+    job.missed += Math.max(0, seenAt - Math.max(job.watchedUntil, steadyAt));
+    job.watchedUntil = Math.max(job.watchedUntil, seenAt);
+    if (job.isRetired || job.isSampled || seenAt == NEVER) {
+      return false;
+    } else if (isAlerting && job.hasAlert) {
+      return now - seenAt < MINUTE;
+    }
+    long limit = job.overdueAfter(reporter.limits(key).nanos(Limit.FOR));
+    long firstRun = job.failures > 0 ? 0 : Math.min(MAX_FIRST_RUN, limit + job.delay());
+    return job.isRegular()
+        && job.missed >= limit
+        && (steadyAt <= job.completedAt || seenAt - steadyAt >= firstRun || reporter.isOpen(key));
   }
 
   /**
-   * A job may move to another replica, as with a leader or a shared lock. A cluster's members may
-   * each be a service; there a job moves only if one member at a time has run it.
+   * A cluster's members may each be a service. A job moves between them, as with a leader, only if
+   * one member at a time has run it.
    */
-  private ToLongFunction<Schedule> completedAnywhere() {
-    Map<Job, Long> inService = new HashMap<>();
-    for (Schedule each : schedules.values()) {
-      inService.merge(new Job(each.node.service(), each.name), each.completedAt, Math::max);
+  private void followMove(Schedule job, Node node) {
+    Schedule other = latest.get(new Job(node.clusterKey(), job.key.name()));
+    if (other != null && other.completedAt > job.completedAt && job.runsAlone()) {
+      job.isRetired |= other.isRegular();
+      job.onCompleted(other.completedEnd, other.completedAt);
     }
-    return job -> {
-      long at = inService.get(new Job(job.node.service(), job.name));
-      Schedule last = latest.get(new Job(job.node.clusterKey(), job.name));
-      return last != null && job.runsAlone() ? Math.max(at, last.completedAt) : at;
-    };
   }
 
-  private static boolean isObsolete(Schedule job, long completedAnywhereAt, long now) {
-    return !job.isOfRunningProcess()
-        || completedAnywhereAt - job.completedAt > job.overdueAfter(MINUTE)
-        || now - job.completedAt > job.overdueAfter(0) + NORMAL_AFTER;
-  }
-
-  /** Its process must have sent other spans for all that time: one that shuts down does not. */
-  private boolean isOverdue(Schedule job, long completedAt) {
-    FindingKey key = keyOf(job.node.service());
-    long from =
-        reporter.isOpen(key)
-            ? completedAt
-            : Math.max(completedAt, Math.max(skippedAt, job.node.steadyAt()));
-    return job.node.isUp()
-        && job.node.sampling().keepsAll()
-        && job.node.activity().lastSeenAt() - from
-            >= job.overdueAfter(reporter.limits(key).nanos(Limit.FOR));
-  }
-
-  private void report(FindingKey key, List<Schedule> stopped, long now) {
+  private void report(FindingKey key, List<Schedule> stopped, List<Node> replicas, long now) {
     Schedule first = Collections.min(stopped, Comparator.comparingLong(each -> each.completedEnd));
     Optional<SampledSpan> hanging =
         activities.unfinished().stream()
-            .filter(
-                run ->
-                    stopped.stream()
-                        .anyMatch(
-                            it -> it.node.equals(run.node()) && it.name.equals(run.ref().name())))
+            .filter(run -> replicas.contains(run.node()))
+            .filter(run -> stopped.stream().anyMatch(it -> it.key.name().equals(run.ref().name())))
             .min(Comparator.comparingLong(SampledSpan::start));
     long age = now - first.completedAt;
 
@@ -225,8 +290,8 @@ public final class JobRule implements Rule {
     Schedule named = failing.orElse(first);
     List<String> others =
         stopped.stream()
-            .map(it -> it.name)
-            .filter(it -> !it.equals(named.name))
+            .map(it -> it.key.name())
+            .filter(it -> !it.equals(named.key.name()))
             .distinct()
             .limit(MAX_NAMED)
             .map(Texts::code)
@@ -234,9 +299,9 @@ public final class JobRule implements Rule {
     Statement statement =
         Sentence.JOB_STOPPED.with(
             named.isCall
-                ? Sentence.UNTRACED_JOB.with(Texts.code(named.name))
-                : Texts.code(named.name),
-            first.node.service().name(),
+                ? Sentence.UNTRACED_JOB.with(Texts.code(named.key.name()))
+                : Texts.code(named.key.name()),
+            first.key.service(),
             Duration.ofNanos(now - named.completedAt),
             Duration.ofNanos(named.longestGap()),
             failing.isPresent()
@@ -252,16 +317,63 @@ public final class JobRule implements Rule {
             first.completedEnd + first.longestGap(),
             first.completedEnd + age,
             statement,
-            Stream.concat(hanging.map(SampledSpan::ref).stream(), Stream.of(named.last)).toList()),
+            Stream.concat(hanging.map(SampledSpan::ref).stream(), Stream.ofNullable(named.last))
+                .toList(),
+            stopped.stream().map(it -> new Criterion("", it.key.name(), it.save(), true)).toList()),
         now);
-    reporter.topology().dependsOn(key, needsOf(first.node));
+    reporter.topology().dependsOn(key, needsOf(replicas.get(0)));
     hanging
         .flatMap(run -> causeOf(run, !others.isEmpty()))
         .ifPresent(it -> onCause.accept(key, it));
   }
 
   private static boolean endsWithTheHour(Schedule job) {
-    return (job.completedEnd + job.longestGap()) % END_OF_HOURS <= job.longestGap() + SECOND;
+    long gap = Math.min(job.longestGap(), 2 * job.interval());
+    return job.interval() <= MAX_INTERVAL_OF_HOURS
+        && job.missed < LONG_WEEKEND
+        && (job.completedEnd + gap) % END_OF_HOURS <= gap + SECOND;
+  }
+
+  @Override
+  public Stream<BlindSpot> blindSpots() {
+    List<String> sampled =
+        schedules.values().stream()
+            .filter(Schedule::isHiddenBySampling)
+            .map(each -> each.key.name() + " on " + each.key.service())
+            .sorted()
+            .toList();
+    return sampled.isEmpty() ? Stream.empty() : Stream.of(BlindSpot.sampledJobs(sampled));
+  }
+
+  public int size() {
+    return schedules.size();
+  }
+
+  /** Returns a lazy stream with one row per schedule. */
+  public Stream<JsonNode> write() {
+    return schedules.values().stream()
+        .map(
+            it ->
+                JsonNodeFactory.instance
+                    .arrayNode()
+                    .add(it.key.mesh().name())
+                    .add(it.key.service())
+                    .add(it.key.name())
+                    .add(it.save()));
+  }
+
+  /**
+   * Adds the output of {@link #write}.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public void read(Iterable<JsonNode> rows, long now) {
+    for (JsonNode row : rows) {
+      var key =
+          new Schedule.Key(
+              new MeshId(row.path(0).asText()), row.path(1).asText(), row.path(2).asText());
+      schedules.put(key, Schedule.restore(key, row.path(3).asText(), now), now);
+    }
   }
 
   private List<Place> needsOf(Node node) {

@@ -1,7 +1,5 @@
 package io.meshspan.diagnosis.detect.requests.measure;
 
-import static io.meshspan.diagnosis.support.Times.MINUTE;
-
 import io.meshspan.diagnosis.baseline.changepoint.Observation;
 import io.meshspan.diagnosis.detect.requests.graph.OperationStats;
 import io.meshspan.diagnosis.detect.requests.graph.ServiceProcess;
@@ -22,9 +20,6 @@ import java.util.Optional;
 
 /** A served request, a consumed message or a job, with the calls that it has made. */
 final class Request {
-  /** If a span ended further than this from its arrival, its times are shifted to the arrival. */
-  private static final long MAX_AGE = MINUTE;
-
   /** Replaced if its exception arrives later, as a log record. */
   Span span;
 
@@ -61,8 +56,7 @@ final class Request {
   }
 
   Observation observation(boolean isBad, long start, long end, double expected) {
-    long ownEnd = Times.bounded(span.endEpochNanos());
-    long offset = Math.abs(arrivedAt - ownEnd) > MAX_AGE ? arrivedAt - ownEnd : 0;
+    long offset = process.spanAge();
     return new Observation(
         isBad,
         false,

@@ -55,7 +55,13 @@ final class SignalRecorder {
     boolean isSlow = baseline.isSlow(timing.value(), timing.margin());
     long newNormalAt =
         Math.max(narrow.newNormalAt(), pooled == null ? NEVER : pooled.newNormalAt());
-    if (isSlow && now - newNormalAt < RELEARNING && baseline.createdAt() < newNormalAt) {
+    boolean isAlerting = narrow.isAlerting || (pooled != null && pooled.isAlerting);
+    // A start does not excuse a fault that was there before it.
+    boolean isWarm = timing.isWarm() || isAlerting;
+    if (isSlow
+        && !narrow.isAlerting
+        && now - newNormalAt < RELEARNING
+        && baseline.createdAt() < newNormalAt) {
       baseline.reset();
       narrow.detector.resetHistory(0, 0);
       isSlow = false;
@@ -75,7 +81,7 @@ final class SignalRecorder {
       }
       return false;
     }
-    if (!isSlow || timing.isWarm()) {
+    if (!isSlow || isWarm) {
       narrow.service.isCompared = true;
       record(
           request,
@@ -85,17 +91,19 @@ final class SignalRecorder {
           narrow,
           pooled,
           example);
-      if (!isSlow) {
+      if (isAlerting) {
+        return isSlow; // even the faster requests of a slowdown would raise the baseline
+      } else if (!isSlow) {
         baseline.learn(timing.value(), now);
       } else if (!narrow.detector.isSuspicious()
           && (pooled == null || !pooled.detector.isSuspicious())) {
         baseline.learnSlow(timing.value(), now);
       }
     }
-    if (isSlow && !timing.isWarm()) {
+    if (isSlow && !isWarm) {
       request.process.onSlowWhileCold(observation.start());
     }
-    return isSlow && timing.isWarm();
+    return isSlow && isWarm;
   }
 
   /**
