@@ -19,6 +19,7 @@ import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.model.consumers.GroupLag;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -228,7 +229,14 @@ public final class Diagnosis {
    * @param by the operator's name; not empty
    */
   public void accept(FindingKey findingKey, String by) {
-    log.accept(findingKey, by).ifPresent(each -> rules.accept(each.report(), evaluatedAt));
+    Optional<Finding> accepted = log.accept(findingKey, by);
+    accepted.ifPresent(each -> rules.accept(each.report(), evaluatedAt));
+    // An affected service has no fault of its own.
+    log.open()
+        .filter(each -> each.report().kind().equals(KindNames.AFFECTED_SERVICE))
+        .filter(each -> accepted.filter(it -> it.id() == each.cause().orElse(0)).isPresent())
+        .toList()
+        .forEach(each -> accept(each.report().findingKey(), by));
   }
 
   public boolean knows(MeshId mesh, String node) {
