@@ -960,8 +960,8 @@ groups:
       A request is slow at twice the baseline's p90, and 50 ms above it (`min-slowdown`). A tenth of
       the requests must be slow for 8 s, or 3 % if they share a tenant, zone or version. A process's
       first minute and long polls do not count. It is a hint below 200 ms unless whole requests are
-      slow, and very likely after 30 s. It ends after 15 normal seconds, or becomes the baseline
-      after an hour.
+      slow, and very likely after 30 s. It ends after at least 15 normal seconds. Only a hint
+      becomes the baseline, after an hour.
     check: Open a slow trace. Check the service's CPU, GC, locks, thread pools and connection pools.
     next: >-
       Open a slow trace of {subject} to see where the self time goes. Then profile it, or take a
@@ -1018,8 +1018,9 @@ groups:
     note: >-
       A rise must last 8 s. Without a baseline, it takes 8 requests if all fail, and about 140 if
       half do. Spikes need 3 bursts of 3 failures, at most 5 minutes apart. An operation that always
-      failed is a hint below 2 % of its service's requests. Failures become the baseline after a
-      day.
+      failed is a hint below 2 % of its service's requests. An alert ends after about 45 good
+      requests if 30 % failed, and 150 if 10 % did. Bursts are over after three of their longest
+      intervals, within 90 s to 5 minutes.
     check: >-
       Read the error, open a failed trace, and check what was deployed or migrated.
     next: >-

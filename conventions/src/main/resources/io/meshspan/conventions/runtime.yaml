@@ -1460,8 +1460,9 @@ groups:
       A job is an internal span without a parent, or the read (such as SELECT or GET) without a
       parent with which a thread begins each run. It must have run punctually eight times, for two
       minutes, and since its process was first seen. It is overdue after four of its longest
-      intervals, if no replica has completed it and its process has kept sending spans. A job that
-      just ends at a full or half hour is a hint, since its schedule may end there.
+      intervals, counted while a replica of the same version sends spans. A job that runs at least
+      every 10 minutes, and ends at a full or half hour, is a hint for four days: its schedule may
+      end there. Only a completed run resolves the alert.
     check: Open the job's last trace. Check the scheduler's threads, and the log at that time.
     next: Open the last trace of the job, and check the scheduler's threads and the log of {subject}.
     for: 45s
