@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.FindingState;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
@@ -135,6 +136,18 @@ public final class Reporter {
   /** The open findings of a kind, oldest first. */
   public List<FindingReport> open(String kind) {
     return log.openOf(kind::equals);
+  }
+
+  public List<FindingReport> open(Predicate<String> isKind) {
+    return log.openOf(isKind);
+  }
+
+  /** The findings that an operator has accepted, also in an earlier run of the backend. */
+  public List<FindingReport> accepted() {
+    return log.findings().stream()
+        .filter(each -> each.state().phase() == FindingState.Phase.ACCEPTED)
+        .map(Finding::report)
+        .toList();
   }
 
   /**

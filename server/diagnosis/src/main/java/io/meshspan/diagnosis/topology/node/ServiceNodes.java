@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ public final class ServiceNodes {
   private final UnansweredCalls unanswered = new UnansweredCalls();
   private long requests;
   private boolean showsWork;
+  private long servedAt = NEVER;
   private long joinedAt = NEVER;
   private long leftAt = NEVER;
 
@@ -50,7 +52,15 @@ public final class ServiceNodes {
     return showsWork;
   }
 
+  /** The end of the request or message that arrived last, by the clock of its span. */
+  public long servedAt() {
+    return servedAt;
+  }
+
   public void onSpan(Span span) {
+    if (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CONSUMER) {
+      servedAt = span.endEpochNanos();
+    }
     String name = span.name();
     showsWork =
         showsWork
