@@ -124,7 +124,9 @@ public final class Evidence {
       isThorough = counters::isThorough;
     }
     if (isOn(host, RESOURCES)) {
-      sources.add(new ResourceSource(filter, Path.of("/proc"), isThorough, System::nanoTime));
+      sources.add(
+          new ResourceSource(
+              filter, Path.of("/proc"), isThorough, tcp::isSuspended, System::nanoTime));
     }
     if (isOn(host, TCP)) {
       sources.add(tcp);

@@ -26,6 +26,7 @@ public final class ResourceSource implements EvidenceSource {
   private final TextFilter filter;
   private final LinuxProbes linux;
   private final BooleanSupplier isThorough;
+  private final BooleanSupplier isTcpSuspended;
   private final DoubleSupplier seconds;
   private Long polledAt;
   private double clock;
@@ -39,10 +40,15 @@ public final class ResourceSource implements EvidenceSource {
    * time from {@code nanoTime}, since the JVM may pause during a poll.
    */
   public ResourceSource(
-      TextFilter filter, Path proc, BooleanSupplier isThorough, LongSupplier nanoTime) {
+      TextFilter filter,
+      Path proc,
+      BooleanSupplier isThorough,
+      BooleanSupplier isTcpSuspended,
+      LongSupplier nanoTime) {
     long origin = nanoTime.getAsLong();
     this.seconds = () -> (nanoTime.getAsLong() - origin) / 1e9;
     this.isThorough = isThorough;
+    this.isTcpSuspended = isTcpSuspended;
     this.filter = filter;
     this.linux = new LinuxProbes(proc);
   }
@@ -108,6 +114,9 @@ public final class ResourceSource implements EvidenceSource {
         .noneMatch(
             it -> it.probe.resource().equals("heap") && it.probe.sign() == ShortageSign.USE)) {
       unwatched.add("heap"); // the collector's pools are unknown, as are OpenJ9's
+    }
+    if (isTcpSuspended.getAsBoolean()) {
+      unwatched.add("network");
     }
     return spans -> spans.resources().names(names).used(used).limits(limits).unwatched(unwatched);
   }

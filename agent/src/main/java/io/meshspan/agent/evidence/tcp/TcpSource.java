@@ -48,6 +48,7 @@ public final class TcpSource implements EvidenceSource {
   private TcpCounters counters;
   private long lastCost;
   private boolean isRefused;
+  private boolean isSuspended;
 
   /**
    * Reads a folder such as {@code /proc/self}. The clock measures the cost of that.
@@ -65,6 +66,11 @@ public final class TcpSource implements EvidenceSource {
     return addresses;
   }
 
+  /** Whether its last reading has failed, so that a lack of reports says nothing. */
+  public boolean isSuspended() {
+    return isSuspended;
+  }
+
   @Override
   public void poll(long now, Consumer<EvidenceReport> reports) {
     dueAt = dueAt == null ? now + PERIOD : dueAt; // a short-lived process reads nothing
@@ -72,19 +78,21 @@ public final class TcpSource implements EvidenceSource {
       return;
     }
     dueAt = now + REST_AFTER_LIMIT; // also if the reading throws
+    isSuspended = true;
     try {
-      read(now, reports);
+      isSuspended = !read(now, reports);
     } catch (SecurityException e) {
       isRefused = true; // a sandbox may log each refusal
     }
   }
 
-  private void read(long now, Consumer<EvidenceReport> reports) {
+  /** Returns false if the table is too large. */
+  private boolean read(long now, Consumer<EvidenceReport> reports) {
     TcpCounters before = counters;
     counters = TcpCounters.read(process);
     if (counters.equals(before) && now - calmUntil < 0) {
       dueAt = now + PERIOD;
-      return;
+      return true;
     }
     long start = nanoTime.getAsLong();
     SocketTable table = SocketTable.read(process, MAX_ROWS);
@@ -92,7 +100,7 @@ public final class TcpSource implements EvidenceSource {
     // Peers would blame the network for a full accept queue that this process cannot report.
     addresses = table.isComplete() ? listeners.addresses() : List.of();
     if (!table.isComplete()) {
-      return;
+      return false;
     }
     List<TcpStall> stalls = peers.update(table, listeners, now);
     List<Endpoint> servers = peers.servers();
@@ -111,5 +119,6 @@ public final class TcpSource implements EvidenceSource {
     long cost = nanoTime.getAsLong() - start;
     dueAt = now + Math.max(PERIOD, REST_FACTOR * Math.min(cost, lastCost));
     lastCost = cost;
+    return true;
   }
 }

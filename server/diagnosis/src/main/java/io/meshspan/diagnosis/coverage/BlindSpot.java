@@ -42,7 +42,7 @@ public record BlindSpot(Reason reason, long count, String sentence) {
     WITHOUT_PEERS(false, "Nodes without down detection, as they have no peer or replica: %,d."),
     WITHOUT_RESOURCES(
         false,
-        "Nodes with unmeasured resources (no Linux /proc, or an unknown garbage collector): %,d."),
+        "Nodes with unmeasured resources (no Linux /proc, an unknown garbage collector, or 10,000 sockets): %,d."),
     INVALID_SETTINGS(
         false,
         "The settings file has a mistake, so its earlier settings apply. The backend's log names it."),
