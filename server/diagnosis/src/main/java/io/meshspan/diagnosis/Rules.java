@@ -158,7 +158,8 @@ final class Rules {
     rules.add(
         "messages",
         new MessageRule(nodes, reporter, recent, contacts, linkFaults, linkStates, onLinkDropped));
-    rules.add("link-state", new TcpStallRule(reporter, onLinkDropped));
+    runtime = new RuntimeRule(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
+    rules.add("link-state", new TcpStallRule(nodes, reporter, runtime.verifier(), onLinkDropped));
     rules.add("clock", new ClockRule(nodes, reporter));
     groups =
         rules.add(
@@ -219,10 +220,7 @@ final class Rules {
     }
     noData = rules.add("absence", new NoDataRule(nodes.expected(), reporter));
     log.setSources(watchers.withWatchers(nodes.sources()));
-    runtime =
-        rules.add(
-            "runtime",
-            new RuntimeRule(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES)));
+    rules.add("runtime", runtime);
     Linker linker = new Linker(log, reporter.topology(), reporter::kinds);
     rules.add("linker", new Linking(linker));
     rules.add("linker", causes);
@@ -464,7 +462,7 @@ final class Rules {
   }
 
   void forgetEvidence(MeshId mesh, Set<String> ofNodes, long now) {
-    runtime.index().forget(mesh, ofNodes, now);
+    runtime.index().forget(mesh, ofNodes);
   }
 
   /** The blind spots that have a sentence of their own. */

@@ -262,7 +262,7 @@ final class UnwatchedIncidentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 1", "false, 4", "true, 4"})
+  @CsvSource({"false, 1", "false, 4", "true, 0"})
   void hintsThatDoNotConfirmASharedFailedStartLetItClose(boolean alertsOnHints, int starts) {
     Jvms jvms = Jvms.ofReplicas().ofUnknownProgram();
     jvms.run("store-0", 0, END);

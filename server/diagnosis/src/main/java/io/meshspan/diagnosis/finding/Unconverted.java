@@ -18,7 +18,7 @@ final class Unconverted {
     if (is(
         kind,
         "failed-start restart-loop deadlock hung-disk exhausted-resource stuck-threads dead-thread new-message scarce-resource repeated-errors blocked-threads stalled-connections degraded-server failed-component unusual-counter different-setting")) {
-      return true; // jvm
+      return false;
     }
     if (is(
         kind,

@@ -3,7 +3,6 @@ package io.meshspan.diagnosis.detect.jvm;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
-import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.StallReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,9 +59,10 @@ final class BlockedPools {
     // A busy pool is in one place too, but its calls return.
     long from = isEventLoop ? stall.since() : report.stillSince();
     // Threads that were never seen to work may just wait for it.
-    long seenAt = stall.node().firstReportAt();
     boolean mayBeIdle =
-        !isAtLock && from > seenAt - Launch.STARTING && from < seenAt + ServiceEvidence.JOINING;
+        !isAtLock
+            && from < stall.node().agentStartedAt() + ServiceEvidence.JOINING
+            && !stall.node().isAlerting(KindNames.BLOCKED_THREADS, clue.id());
     if (from == report.lastAt() || mayBeIdle) {
       return Optional.empty();
     }

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CounterReport;
 import io.meshspan.store.model.Span;
@@ -102,7 +103,11 @@ final class CounterClues implements ClueSource {
       if (has(WatchedCounter.idOf(report), time - MINUTE)) {
         continue;
       }
-      if (each.is(EnumValues.RUNTIME_COUNTER_ROLE_SPACE)
+      if (each.goesOnAlerting(KindNames.DEGRADED_SERVER)
+          || each.goesOnAlerting(KindNames.UNUSUAL_COUNTER)) {
+        clues.removeIf(old -> old.id().equals(WatchedCounter.idOf(report)));
+        clues.add(each.unusual(reporter, time));
+      } else if (each.is(EnumValues.RUNTIME_COUNTER_ROLE_SPACE)
           && (double) report.size() + 3600 * report.value() > MIN_BYTES) {
         clues.add(each.largest(time));
       } else if (report.value() >= report.threshold() && node.isRunningSince(report.lastAt())) {

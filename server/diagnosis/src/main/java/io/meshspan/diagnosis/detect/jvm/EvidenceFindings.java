@@ -4,9 +4,13 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Confidence;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Role;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.Place;
@@ -15,8 +19,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -38,7 +44,7 @@ final class EvidenceFindings {
   private final Reporter reporter;
   private final ServiceEvidence service;
   private final long now;
-  private final Set<FindingKey> reported = new HashSet<>();
+  private final Map<FindingKey, Detection> reported = new HashMap<>();
 
   private final Set<NodeEvidence> withNewFinding = new HashSet<>();
 
@@ -59,20 +65,6 @@ final class EvidenceFindings {
         findings.reportHints();
       }
     }
-  }
-
-  /** Whether the current clues would confirm the service's shared failed start. */
-  static boolean sharesFailedStart(ServiceEvidence service, Reporter reporter, long now) {
-    EvidenceFindings findings = new EvidenceFindings(reporter, service, now);
-    FindingKey shared = service.findingKey(KindNames.FAILED_START);
-    return findings.hasGroupFor(shared, Clue.Severity.ALERT)
-        || (findings.isConfirmedByHints(shared)
-            && findings.hasGroupFor(shared, Clue.Severity.HINT));
-  }
-
-  private boolean hasGroupFor(FindingKey key, Clue.Severity severity) {
-    return groups(service.nodes().stream(), it -> it.severity() == severity).stream()
-        .anyMatch(same -> keyOf(same).equals(key));
   }
 
   /** The groups of clues, the heaviest first. */
@@ -134,6 +126,7 @@ final class EvidenceFindings {
         each ->
             each.severity() == Clue.Severity.HINT
                 && (each.lastAt() > each.node().explainedUntil(each) + AFTERMATH
+                    || each.node().isAlerting(each.kind(), each.id())
                     || isOpenConsequence(each));
     for (List<Clue> same : groups(service.nodes().stream(), isHint)) {
       FindingKey key = keyOf(same);
@@ -172,7 +165,20 @@ final class EvidenceFindings {
         (leads(first, shared) && !outgrowsHint)
             || (first.kind().equals(KindNames.DEGRADED_SERVER) && reporter.isOpen(shared));
     boolean isOnSeveral = same.stream().anyMatch(each -> !each.node().equals(first.node()));
-    return isOnSeveral || wasShared ? shared : first.node().findingKey(first.kind());
+    FindingKey own = first.node().findingKey(first.kind());
+    // It is the alert of the service, or of a replica that this one has replaced.
+    boolean isInherited = alertsOf(first).anyMatch(key -> !key.equals(own));
+    return isOnSeveral || wasShared || isInherited ? shared : own;
+  }
+
+  /** The open alerts of this clue's kind that rest on it, or on other evidence of its node. */
+  private Stream<FindingKey> alertsOf(Clue clue) {
+    return clue.node().alerts.values().stream()
+        .filter(
+            it -> it.symptom().id().equals(clue.id()) || clue.node().isNamed(it.symptom().node()))
+        .map(NodeEvidence.Alert::key)
+        .filter(key -> key.kind().equals(clue.kind()) && reporter.isOpen(key))
+        .distinct();
   }
 
   private boolean leads(Clue clue, FindingKey key) {
@@ -182,8 +188,18 @@ final class EvidenceFindings {
 
   private void report(FindingKey key, List<Clue> same, Confidence confidence) {
     Clue first = same.get(0);
-    if (!reported.add(key)) {
+    for (Clue each : same) {
+      for (FindingKey narrow : alertsOf(each).filter(it -> !it.equals(key)).toList()) {
+        if (narrow.subjects().get(0) instanceof Subject.OfNode) {
+          reporter.widen(narrow, key);
+          reporter.answer(narrow, Health.FAULTY, now); // if the service had an alert already
+        }
+      }
+    }
+    Detection leading = reported.get(key);
+    if (leading != null) {
       service.furtherClues(key).add(first.group());
+      send(leading, same);
       return;
     }
     service.furtherClues(key).clear();
@@ -198,7 +214,8 @@ final class EvidenceFindings {
             .find(key)
             .filter(open -> since > open.since() + SAME_FAULT && open.isHint())
             .isPresent()) {
-      reporter.end(key, since); // other evidence has begun much later
+      reporter.answer(
+          key, Health.recovered(now, since), now); // other evidence has begun much later
     }
     for (Clue each : same) {
       FindingKey ofNode = each.node().findingKey(key.kind());
@@ -206,21 +223,14 @@ final class EvidenceFindings {
         reporter.widen(ofNode, key);
       }
     }
-    service.leadingClues().put(key, first);
+    service.onReported(key, first, now);
     long lastAt =
         key.kind().equals(KindNames.FAILED_START)
             ? first.node().time(now)
             : same.stream().mapToLong(Clue::lastAt).max().orElseThrow();
-    reporter.report(
-        new Detection(
-            key,
-            confidence,
-            since,
-            lastAt,
-            Clue.describe(same),
-            same.stream().map(Clue::span).limit(MAX_SPANS).toList()),
-        KEEP,
-        now);
+    List<SpanRef> spans = same.stream().map(Clue::span).limit(MAX_SPANS).toList();
+    reported.put(key, new Detection(key, confidence, since, lastAt, Clue.describe(same), spans));
+    send(reported.get(key), same);
     if (key.kind().equals(KindNames.SCARCE_RESOURCE)
         || key.kind().equals(KindNames.EXHAUSTED_RESOURCE)) {
       reporter.setCheck(key, HeapAdvice.of(first));
@@ -233,5 +243,27 @@ final class EvidenceFindings {
         reporter.topology().affects(key, peers);
       }
     }
+  }
+
+  /** Reports a finding, and adds these clues to what must recover. */
+  private void send(Detection it, List<Clue> clues) {
+    FindingKey key = it.findingKey();
+    boolean isHint = it.confidence() == Confidence.POSSIBLE && !reporter.alertsOnHints(key);
+    List<Criterion> criteria =
+        clues.stream()
+            .filter(any -> !isHint)
+            .map(each -> each.node().symptomOf(each, key.kind()).toCriterion())
+            .toList();
+    reporter.report(
+        new Detection(
+            key,
+            it.confidence(),
+            it.since(),
+            it.lastSeen(),
+            it.statement(),
+            it.evidence(),
+            criteria),
+        isHint ? KEEP : AlertVerifier.HOLD,
+        now);
   }
 }

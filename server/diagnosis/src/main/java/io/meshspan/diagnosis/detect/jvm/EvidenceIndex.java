@@ -15,7 +15,6 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
 /** Assigns the spans of the family {@code runtime} to nodes, also those of a failed start. */
@@ -41,6 +41,10 @@ public final class EvidenceIndex {
   private final Reporter reporter;
   private final BoundedMap<NodeKey, NodeEvidence> nodes;
   private final Map<NodeKey, ServiceEvidence> services = new LinkedHashMap<>();
+  private final Map<Node, Long> announcedAt = new WeakHashMap<>();
+
+  /** A node must know its open alerts before its first evidence is reported. */
+  boolean hasNewNode;
 
   public EvidenceIndex(Reporter reporter, Runnable onNodeDropped) {
     this.reporter = reporter;
@@ -57,6 +61,7 @@ public final class EvidenceIndex {
     Subject.OfNode subject = new Subject.OfNode(node.name(), node.isMember());
     NodeEvidence evidence = getOrAdd(node.key(), node.service().name(), subject, now);
     long startedAt = evidence.startedAt();
+    evidence.announcedAt = announcedAt.getOrDefault(node, Times.NEVER);
     evidence.add(span, node, reporter, now);
     if (evidence.startedAt()
         != startedAt) { // its earlier starts may have failed under another name
@@ -73,6 +78,10 @@ public final class EvidenceIndex {
   public void addErrorCount(Span count, Node node, long now) {
     Subject.OfNode subject = new Subject.OfNode(node.name(), node.isMember());
     getOrAdd(node.key(), node.service().name(), subject, now).addErrorCount(count, node, now);
+  }
+
+  void onStart(Span span, Node node) {
+    announcedAt.put(node, Times.bounded(span.endEpochNanos()));
   }
 
   public void onStop(Span span, Node node) {
@@ -156,7 +165,7 @@ public final class EvidenceIndex {
             new NodeKey(key.mesh(), serviceName, "", false),
             any -> new ServiceEvidence(key.mesh(), serviceName, reporter::countDropped));
     NodeEvidence evidence = nodes.getOrAdd(key, any -> new NodeEvidence(service, subject), now);
-    evidence.service().nodes().add(evidence);
+    hasNewNode |= evidence.service().nodes().add(evidence);
     return evidence;
   }
 
@@ -166,32 +175,27 @@ public final class EvidenceIndex {
 
   /** Forgets the nodes that are gone, and the services without nodes. */
   void forget(long now) {
-    // A process that fails to start is no sender, so nothing else closes its findings.
-    services().stream()
-        .filter(each -> reporter.settings().ignoresService(each.name()))
-        .flatMap(each -> each.leadingClues().keySet().stream())
-        .forEach(key -> reporter.abandon(key, now));
     removeIf(
         each -> each.isForgotten(now) || reporter.settings().ignoresService(each.service().name()));
     services.values().removeIf(each -> each.nodes().isEmpty());
   }
 
   /** Forgets the named nodes that are away, so that their failed starts do not alert again. */
-  public void forget(MeshId mesh, Set<String> names, long now) {
-    List<NodeEvidence> gone =
-        nodes.values().stream()
-            .filter(it -> it.isAway() && it.service().mesh().equals(mesh))
-            .filter(it -> names.contains(it.name()))
-            .toList();
-    removeIf(gone::contains);
-    // Healthy replicas keep sending, so an expiry of the shared finding would claim a recovery.
-    gone.stream()
-        .filter(
-            it -> it.reportable().stream().map(Clue::kind).anyMatch(KindNames.FAILED_START::equals))
-        .map(NodeEvidence::service)
-        .distinct()
-        .filter(each -> !EvidenceFindings.sharesFailedStart(each, reporter, now))
-        .forEach(each -> reporter.abandon(each.findingKey(KindNames.FAILED_START), now));
+  public void forget(MeshId mesh, Set<String> names) {
+    removeIf(it -> it.isAway() && it.service().mesh().equals(mesh) && names.contains(it.name()));
+  }
+
+  /** Makes the levels of an accepted finding normal for their service. */
+  void accept(FindingReport accepted) {
+    if (AlertVerifier.KINDS.contains(accepted.kind())) {
+      accepted.criteria().stream()
+          .flatMap(each -> Symptom.of(each).stream())
+          .forEach(
+              each ->
+                  Optional.ofNullable(
+                          services.get(new NodeKey(accepted.mesh(), each.service(), "", false)))
+                      .ifPresent(service -> service.accept(each)));
+    }
   }
 
   public long withUnwatchedResources() {

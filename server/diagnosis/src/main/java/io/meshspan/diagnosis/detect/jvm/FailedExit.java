@@ -64,15 +64,18 @@ record FailedExit(
   /** Whether a later process has run for clearly longer. */
   boolean isOvercome(long runningAt) {
     return node.startedAt() > report.at() - 2 * SECOND
-        && runningAt - node.startedAt()
-            > Math.min(LONG_START, report.uptimeNanos() * 2) + 15 * SECOND;
+        && runningAt - node.startedAt() > longerRun(report);
+  }
+
+  static long longerRun(ExitReport exit) {
+    return Math.min(LONG_START, exit.uptimeNanos() * 2) + 15 * SECOND;
   }
 
   Clue clue(long time) {
     Clue.Severity severity = severity(time);
     return new Clue(
         node,
-        "exit " + report.function() + " " + report.lastError().exceptionType(),
+        id(),
         report.lastError().exceptionKey().orElse("exit"),
         KindNames.FAILED_START,
         since,
@@ -83,6 +86,10 @@ record FailedExit(
         this::describe,
         report,
         span);
+  }
+
+  private String id() {
+    return "exit " + report.function() + " " + report.lastError().exceptionType();
   }
 
   private boolean isStart() {
@@ -99,7 +106,8 @@ record FailedExit(
         isRecent
             && !report.lastError().exceptionType().isEmpty()
             && (failedStarts >= MIN_UNKNOWN_STARTS || node.service().hasServerAway());
-    if ((isKnown || isProbable) && !isSecondCopy()) {
+    boolean isAgain = isRecent && node.isAlerting(KindNames.FAILED_START, id());
+    if ((isKnown || isProbable || isAgain) && !isSecondCopy()) {
       return Clue.Severity.ALERT;
     }
     return isRecent && !report.lastError().quoted().isEmpty()

@@ -1,7 +1,5 @@
 package io.meshspan.diagnosis.detect.jvm;
 
-import static io.meshspan.diagnosis.support.Times.SECOND;
-
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
@@ -23,9 +21,6 @@ import java.util.stream.Stream;
  * kind, however many nodes and messages show it.
  */
 final class HarmFindings {
-  /** Longer than {@link NodeEvidence#REFRESH}, after which a finding is reported again. */
-  private static final long KEEP = 5 * SECOND;
-
   private static final int MAX_SPANS = 5;
 
   /**
@@ -53,7 +48,10 @@ final class HarmFindings {
   }
 
   void report(List<Harm> all, Reporter reporter, long now) {
-    open = open.filter(reporter::isOpen);
+    open =
+        Stream.concat(open.stream(), all.stream().flatMap(it -> alertOf(it.clue()).stream()))
+            .filter(reporter::isOpen)
+            .findFirst();
     List<Harm> harms = all.stream().filter(each -> hasLasted(each, reporter)).toList();
     // An alert that opens at the same time gets one evaluation to account for the clues.
     boolean wasDue = isDue;
@@ -78,14 +76,16 @@ final class HarmFindings {
                 .map(Clue::span)
                 .distinct()
                 .limit(MAX_SPANS)
-                .toList()),
-        KEEP,
+                .toList(),
+            clues.stream().map(it -> it.node().symptomOf(it, kind).toCriterion()).toList()),
+        AlertVerifier.HOLD,
         now);
     reporter.setCheck(key, worst.advice().map(text -> new Note(Note.Type.CHECK, text)));
     // A fault of any node may show on its peers.
     reporter.topology().dependsOn(key, Place.of(service.findingKey(kind)));
     if (reporter.isOpen(key)) { // the settings may ignore it
-      service.leadingClues().put(key, worst.clue());
+      service.onReported(key, worst.clue(), now);
+      clues.forEach(service::onAlertWith);
       clues.forEach(each -> each.node().onExplained(each, now));
     }
   }
@@ -100,7 +100,12 @@ final class HarmFindings {
       from = Math.max(from, node.explainedUntil(clue));
     }
     return clue.lastAt() - from >= reporter.limits(node.findingKey(kind)).nanos(Limit.FOR)
+        || alertOf(clue).isPresent()
         || own.filter(each -> each.since() >= clue.since()).isPresent();
+  }
+
+  private Optional<FindingKey> alertOf(Clue clue) {
+    return clue.node().alert(kind, clue.id()).map(NodeEvidence.Alert::key);
   }
 
   /** It may be that of an earlier run of the backend. */

@@ -16,6 +16,7 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.runtime.CounterReport;
 import io.meshspan.model.runtime.ExitReport;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
@@ -56,6 +57,12 @@ public final class NodeEvidence {
   /** Until when an incident accounted for a clue, by the clue's ID. */
   private final Map<String, Long> explainedUntil = new HashMap<>();
 
+  /** The open alerts that its evidence would confirm, also those of a predecessor. */
+  final Map<List<String>, Alert> alerts = new HashMap<>();
+
+  /** When its agent announced its start. That may have been attached to a running process. */
+  long announcedAt = NEVER;
+
   final OrderlyRestarts restarts = new OrderlyRestarts();
   private final CounterClues counters = new CounterClues(this);
   final Shortages shortages = new Shortages(this);
@@ -70,6 +77,7 @@ public final class NodeEvidence {
   private Launch launch = UNKNOWN_LAUNCH;
   private boolean isServer;
   private long startedAt = NEVER;
+  private long firstStartedAt = NEVER;
   private long endedAt = NEVER;
   private long firstReportAt = NEVER; // of the latest process, once it was not pending
   private long lastAt;
@@ -79,6 +87,8 @@ public final class NodeEvidence {
   private boolean mayAlert;
   private long refreshAfter;
   private long cluesAt = NEVER; // NEVER after a new report
+
+  record Alert(FindingKey key, Symptom symptom) {}
 
   NodeEvidence(ServiceEvidence service, Subject.OfNode expected) {
     this.service = service;
@@ -110,13 +120,14 @@ public final class NodeEvidence {
     if (!isBesideRunning && uptime >= 0 && at - uptime > startedAt + 2 * SECOND) {
       boolean isRestart = startedAt != NEVER;
       startedAt = at - uptime;
+      firstStartedAt = isRestart ? firstStartedAt : startedAt;
       firstReportAt = at;
       service.onStart(startedAt, isRestart);
     } else if (isWatched()) {
       service.onStart(node.startedAt(), true);
     }
     firstReportAt = sender == null && !isBesideRunning ? at : firstReportAt;
-    service.errors.onReport(at, startedAt);
+    service.errors.onReport(agentStartedAt());
     if (span.name().equals(SpanNames.RUNTIME_STATUS)) {
       return;
     }
@@ -186,10 +197,8 @@ public final class NodeEvidence {
         isRepeated
             ? earlier.traits()
             : MessageTraits.of(report, Exhaustion.of(report.text(), stacktrace));
-    // A message that is logged both within and outside spans must not change sides.
     WatchedMessage message =
-        new WatchedMessage(
-            this, report, traits, span, isSameSeries ? earlier.isWithinSpan() : isWithinSpan);
+        WatchedMessage.after(earlier, isSameSeries, this, report, traits, span, isWithinSpan);
     service.errors.onMessage(message);
     messages.put(report.id(), message, lastAt);
     // Another report of an old series changes little more than its count.
@@ -307,6 +316,82 @@ public final class NodeEvidence {
     return explainedUntil.getOrDefault(clue.id(), NEVER);
   }
 
+  void onAlert(FindingKey key, Symptom symptom) {
+    alerts.put(List.of(key.kind(), symptom.id()), new Alert(key, symptom));
+  }
+
+  /** The open alert with this evidence. That then needs no duration, and has no excuse. */
+  Optional<Alert> alert(String kind, String id) {
+    return Optional.ofNullable(alerts.isEmpty() ? null : alerts.get(List.of(kind, id)));
+  }
+
+  boolean isAlerting(String kind, String id) {
+    return alert(kind, id).isPresent();
+  }
+
+  /** Describes one of its clues for an alert of this kind, whose first baseline stays. */
+  Symptom symptomOf(Clue clue, String kind) {
+    double baseline = Double.NaN;
+    double level = 0;
+    WatchedMessage message = messages.get(clue.id());
+    if (clue.source() instanceof ExitReport exit) {
+      level = (double) FailedExit.longerRun(exit);
+    } else if (clue.source() instanceof CounterReport counter && counter.state().isEmpty()) {
+      baseline = counter.usual() > 0 ? counter.usual() : 0;
+      level = counter.value();
+    } else if (message != null && message.traits().exhausted().isEmpty()) {
+      baseline = message.baseline();
+      level = Math.max(message.rate(), message.recentRate());
+    }
+    baseline = alert(kind, clue.id()).map(it -> it.symptom().baseline()).orElse(baseline);
+    return new Symptom(name(), clue.id(), service.name(), clue.lastAt(), baseline, level, hasRun());
+  }
+
+  /** Stops reporting the failed start of a symptom that needs no alert any more. */
+  void forgetExit(Symptom symptom) {
+    if (isNamed(symptom.node())) {
+      failedExit = failedExit.filter(it -> it.report().at() != symptom.lastAt());
+    }
+  }
+
+  /** Whether evidence with this ID has begun within the last minute, and may go on. */
+  boolean hasYoung(String id, long now) {
+    long time = time(now);
+    return has(id, time - YOUNG)
+        && latestClues.stream().anyMatch(it -> it.id().equals(id) && it.since() > time - MINUTE);
+  }
+
+  /** Whether its process runs, and its agent reports. */
+  boolean isObserving(long now) {
+    return hasRun() && node.isUp() && !isAway() && now - observedAt() < 3 * YOUNG;
+  }
+
+  /** When its agent or its watcher last reported, by the backend's clock. */
+  long observedAt() {
+    return isWatched() ? node.activity().lastSeenAt() : lastSeenAt;
+  }
+
+  /** For how long this run of the backend has known it. */
+  long watchedFor() {
+    return observedAt() - node.activity().firstSeenAt();
+  }
+
+  /** For how long its spans have arrived without a gap. */
+  long steadyFor() {
+    return observedAt() - node.steadyAt();
+  }
+
+  /** Whether its service's requests ended at this time, and its errors perhaps only with them. */
+  boolean hasLostWorkAt(long at) {
+    long servedAt = node.service().servedAt();
+    return servedAt > at - YOUNG && servedAt < at + 10 * SECOND;
+  }
+
+  /** A single replica gets a longer name when another one appears. */
+  boolean isNamed(String name) {
+    return name.equals(name()) || name.equals(expected.name());
+  }
+
   /** Whether it has a finding of this kind, or had one after a time. */
   boolean hadSince(Reporter reporter, String kind, long since) {
     return reporter.hasLastedUntil(findingKey(kind), since);
@@ -401,8 +486,12 @@ public final class NodeEvidence {
     return !isPending() && lastAt - firstReportAt > Launch.STARTING;
   }
 
-  long firstReportAt() {
-    return firstReportAt;
+  long agentStartedAt() {
+    return Math.max(startedAt, announcedAt);
+  }
+
+  long firstStartedAt() {
+    return firstStartedAt;
   }
 
   public long startedAt() {

@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Decides which log messages of a service are harm: new errors that keep coming. */
 final class RepeatedErrors {
@@ -38,7 +37,7 @@ final class RepeatedErrors {
   /** An error has left a service if no node has logged it for longer than a restart takes. */
   private static final long GONE = 2 * MINUTE;
 
-  /** As for failing requests. */
+  /** An older error begins no alert. */
   private static final long NORMAL_AFTER = DAY;
 
   private static final int MAX_MESSAGES = 500;
@@ -75,7 +74,6 @@ final class RepeatedErrors {
   /** By the ID of a message. */
   private final BoundedMap<String, Run> runs;
 
-  private long watchedSince = Long.MAX_VALUE;
   private long firstStart = Long.MAX_VALUE;
 
   /**
@@ -93,9 +91,8 @@ final class RepeatedErrors {
   }
 
   /** Records that a process has sent JVM diagnostics. */
-  void onReport(long at, long startedAt) {
-    watchedSince = Math.min(watchedSince, at);
-    firstStart = Math.min(firstStart, startedAt);
+  void onReport(long agentStartedAt) {
+    firstStart = Math.min(firstStart, agentStartedAt);
   }
 
   void onMessage(WatchedMessage message) {
@@ -108,11 +105,8 @@ final class RepeatedErrors {
     if (run == null
         || since - run.lastAt()
             > (run.isNew() ? GONE : Math.min(GONE, run.lastAt() - run.since()))) {
-      // An agent that is attached to a running process finds all its errors new.
-      boolean isAtFirstSight =
-          since > watchedSince - Launch.STARTING && since < watchedSince + ServiceEvidence.JOINING;
-      boolean isAtFirstStart = since < firstStart + ServiceEvidence.JOINING;
-      run = new Run(since, lastAt, !isAtFirstSight && !isAtFirstStart, isOfStart(message));
+      run =
+          new Run(since, lastAt, since >= firstStart + ServiceEvidence.JOINING, isOfStart(message));
     }
     runs.put(
         message.report().id(),
@@ -155,12 +149,21 @@ final class RepeatedErrors {
   private boolean isHarm(
       WatchedMessage message, Collection<ServiceEvidence> all, Reporter reporter, long time) {
     MessageReport report = message.report();
+    // The average rate of a long series hides that it has fallen to a trickle.
+    if (message.goesOnAlerting(KindNames.REPEATED_ERRORS)) {
+      return message.recentRate() >= MIN_RATE / 2;
+    }
+    double accepted = service.acceptedUpTo(report.id());
+    if (accepted > 0) {
+      return message.recentRate() > accepted;
+    }
     Run run = runs.get(report.id());
     if (run == null
         || report.series().count() < MIN_EVENTS
         || message.rate() < MIN_RATE
+        || message.recentRate() < Math.max(0.75 * MIN_RATE, 3 * message.baseline())
         || time - run.since() > NORMAL_AFTER
-        || !(run.isNew() || isRestored(message, reporter))
+        || !run.isNew()
         || !message.isUnexpected(reporter, time)
         || PROVOKED.matcher(report.quoted()).find()) {
       return false;
@@ -193,15 +196,6 @@ final class RepeatedErrors {
                 each.equals(service)
                     || each.showsOnlyProcesses()
                     || each.nodes().stream().anyMatch(NodeEvidence::isServer));
-  }
-
-  /** After a restart of the backend, only the open finding shows that an error is new. */
-  private static boolean isRestored(WatchedMessage message, Reporter reporter) {
-    return Stream.of(
-            message.node().findingKey(KindNames.REPEATED_ERRORS),
-            message.node().service().findingKey(KindNames.REPEATED_ERRORS))
-        .flatMap(key -> reporter.find(key).stream())
-        .anyMatch(open -> Math.abs(open.since() - message.since()) < ServiceEvidence.JOINING);
   }
 
   private HarmFindings.Harm harmOf(WatchedMessage message, Reporter reporter, long time) {

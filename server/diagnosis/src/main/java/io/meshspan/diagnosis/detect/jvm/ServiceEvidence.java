@@ -41,6 +41,9 @@ public final class ServiceEvidence {
   /** The times in different reports of one event differ by up to this. */
   private static final long SKEW = 3 * SECOND;
 
+  /** An accepted level alerts again at this multiple. */
+  private static final int WORSE = 3;
+
   private static final int MAX_TIMES = 256;
   private static final int MAX_CHANGES = 100;
   private static final int MAX_COMPARED = 32;
@@ -55,6 +58,11 @@ public final class ServiceEvidence {
   private final NavigableSet<Long> stops = new TreeSet<>();
   private final Map<FindingKey, Clue> leadingClues = new HashMap<>();
   private final Map<FindingKey, Set<String>> furtherClues = new HashMap<>();
+  private final Map<FindingKey, Long> reportedAt = new HashMap<>();
+
+  /** The rates and values that an operator has accepted, by the ID of their clue. */
+  private final Map<String, Double> accepted = new HashMap<>();
+
   private final Deque<Change> settingChanges = new ArrayDeque<>();
 
   /** The groups of clues that explain an alert, and are yet to be reported as its cause. */
@@ -83,6 +91,7 @@ public final class ServiceEvidence {
   boolean update(Reporter reporter, long now) {
     leadingClues.keySet().removeIf(key -> !reporter.isOpen(key));
     furtherClues.keySet().retainAll(leadingClues.keySet());
+    reportedAt.keySet().retainAll(leadingClues.keySet());
     absences.clear();
     for (NodeEvidence each : nodes) {
       if (each.isMember() && each.isAway()) {
@@ -141,6 +150,27 @@ public final class ServiceEvidence {
   /** Records that a clue is part of an alert, so that no node learns it as a habit. */
   public void onAlertWith(Clue clue) {
     alertedAt.merge(clue.id(), clue.lastAt(), Math::max);
+  }
+
+  void onReported(FindingKey key, Clue leading, long now) {
+    leadingClues.put(key, leading);
+    reportedAt.put(key, now);
+  }
+
+  boolean isReporting(FindingKey key, long now) {
+    return now - reportedAt.getOrDefault(key, NEVER) <= 2 * NodeEvidence.REFRESH;
+  }
+
+  void accept(Symptom symptom) {
+    nodes.forEach(each -> each.forgetExit(symptom));
+    if (!Double.isNaN(symptom.baseline())) {
+      accepted.merge(symptom.id(), symptom.level(), Math::max);
+    }
+  }
+
+  /** The rate or value up to which evidence is accepted; 0 if it is not. */
+  double acceptedUpTo(String id) {
+    return WORSE * accepted.getOrDefault(id, 0.0);
   }
 
   boolean hadAlertWith(String id, long since) {

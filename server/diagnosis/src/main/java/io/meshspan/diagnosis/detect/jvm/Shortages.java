@@ -1,6 +1,7 @@
 package io.meshspan.diagnosis.detect.jvm;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.detect.jvm.Clue.Severity;
 import io.meshspan.diagnosis.detect.jvm.Weight.Novelty;
@@ -67,6 +68,7 @@ final class Shortages implements ClueSource {
   private final NodeEvidence node;
   private final BoundedMap<String, Entry> entries;
   boolean hasUnwatched;
+  long tcpUnwatchedAt = NEVER;
 
   /**
    * The latest report of a shortage.
@@ -97,7 +99,9 @@ final class Shortages implements ClueSource {
   public void add(Span span, SpanRef ref, long at, Reporter reporter) {
     SpanFields fields = SpanFields.of(span);
     if (span.name().equals(SpanNames.RUNTIME_RESOURCES)) {
-      hasUnwatched = !fields.texts(AttributeNames.RUNTIME_RESOURCES_UNWATCHED).isEmpty();
+      List<String> unwatched = fields.texts(AttributeNames.RUNTIME_RESOURCES_UNWATCHED);
+      hasUnwatched = !unwatched.isEmpty();
+      tcpUnwatchedAt = unwatched.contains("network") ? at : tcpUnwatchedAt;
     } else if (span.name().equals(SpanNames.RUNTIME_SHORTAGE)) {
       ShortageReport report = ShortageReport.read(at, fields);
       Entry last = entries.get(report.id());
@@ -165,7 +169,9 @@ final class Shortages implements ClueSource {
     Severity severity = isSpinning ? Severity.HINT : severityOf(report);
     long settledAt = node.startedAt() + (severity == Severity.ALERT ? Launch.STARTING : MINUTE);
     long needed = reporter.limits(node.findingKey(KindNames.SCARCE_RESOURCE)).nanos(Limit.FOR);
-    boolean lasts = report.lastAt() - Math.max(entry.mildAt(), settledAt) >= needed;
+    boolean lasts =
+        node.isAlerting(KindNames.SCARCE_RESOURCE, report.id())
+            || report.lastAt() - Math.max(entry.mildAt(), settledAt) >= needed;
     boolean isKnown =
         report.use().type().equals("volume")
             && had(reporter, report, KindNames.FILLING_DISK, KindNames.FAILED_DISK);
@@ -249,6 +255,16 @@ final class Shortages implements ClueSource {
 
   private boolean had(Reporter reporter, ShortageReport report, String... kinds) {
     return Stream.of(kinds).anyMatch(it -> node.hadSince(reporter, it, report.lastAt() - MINUTE));
+  }
+
+  boolean hasFullVolume(long time) {
+    return entries.values().stream()
+        .map(Entry::report)
+        .anyMatch(
+            it ->
+                it.use().type().equals("volume")
+                    && it.goesOnAt(time)
+                    && it.value() >= VOLUME_FULL * it.limit());
   }
 
   @Override

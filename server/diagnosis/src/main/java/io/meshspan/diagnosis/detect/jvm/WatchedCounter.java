@@ -39,6 +39,9 @@ record WatchedCounter(
   /** A counter must be this many times its past, or its peers', for a finding. */
   static final int FACTOR = 10;
 
+  /** The agent stops reporting a counter below this multiple of its baseline. */
+  private static final int RECOVERED_FACTOR = 3;
+
   /** Load varies more without being a fault. */
   private static final int LOAD_FACTOR = 20;
 
@@ -132,9 +135,13 @@ record WatchedCounter(
 
   /** Of a counter that has left its past. */
   Clue unusual(Reporter reporter, long time) {
-    boolean goesOn = report.goesOnAt(time) && node.isRunningSince(since);
+    boolean goesOn =
+        report.goesOnAt(time) && node.isRunningSince(report.standsOut() ? since : report.lastAt());
     if (is(EnumValues.RUNTIME_COUNTER_ROLE_STATE)) {
-      boolean lasts = goesOn && hasLasted(reporter, KindNames.FAILED_COMPONENT, since);
+      boolean lasts =
+          goesOn
+              && (isAlerting(KindNames.FAILED_COMPONENT)
+                  || hasLasted(reporter, KindNames.FAILED_COMPONENT, since));
       return clue(
           KindNames.FAILED_COMPONENT,
           // The first failure leads.
@@ -152,7 +159,12 @@ record WatchedCounter(
           is(EnumValues.RUNTIME_COUNTER_ROLE_LATENCY)
               ? Math.max(aboveSince, node.startedAt() + MINUTE)
               : aboveSince;
-      boolean lasts = goesOn && isSteady() && hasLasted(reporter, KindNames.DEGRADED_SERVER, from);
+      boolean lasts =
+          goesOn
+              && (goesOnAlerting(KindNames.DEGRADED_SERVER)
+                  || (!isAccepted()
+                      && isSteady()
+                      && hasLasted(reporter, KindNames.DEGRADED_SERVER, from)));
       return clue(
           KindNames.DEGRADED_SERVER,
           weight(Role.HARM, lasts || !mayFollowRestart() ? Novelty.NEW : Novelty.AT_RESTART),
@@ -160,7 +172,10 @@ record WatchedCounter(
           sentence);
     }
     boolean isUsual = isUsual();
-    boolean isHint = goesOn && !isUsual && isHint(reporter, time);
+    boolean isHint =
+        goesOn
+            && (goesOnAlerting(KindNames.UNUSUAL_COUNTER)
+                || (!isUsual && !isAccepted() && isHint(reporter, time)));
     Novelty novelty =
         isUsual ? Novelty.USUAL : isHint || !mayFollowRestart() ? Novelty.NEW : Novelty.AT_RESTART;
     return clue(
@@ -170,6 +185,22 @@ record WatchedCounter(
         weight(is(EnumValues.RUNTIME_COUNTER_ROLE_TROUBLE) ? Role.HARM : Role.LOAD, novelty),
         isHint ? Clue.Severity.HINT : Clue.Severity.NOTE,
         sentence);
+  }
+
+  private boolean isAlerting(String kind) {
+    return node.isAlerting(kind, idOf(report));
+  }
+
+  /** The agent learns a level after hours or a restart, so the alert keeps its own baseline. */
+  boolean goesOnAlerting(String kind) {
+    return node.alert(kind, idOf(report))
+        .filter(it -> isAbove(report) && !isAccepted())
+        .filter(it -> report.value() > RECOVERED_FACTOR * it.symptom().baseline())
+        .isPresent();
+  }
+
+  private boolean isAccepted() {
+    return report.value() < node.service().acceptedUpTo(idOf(report));
   }
 
   /** A node that takes up its work, or that of a peer, leaves its past without any fault. */
@@ -244,6 +275,7 @@ record WatchedCounter(
     boolean isHint =
         !is(EnumValues.RUNTIME_COUNTER_ROLE_LOAD)
             && time - aboveSince < HOUR
+            && !isAccepted()
             && hasLasted(
                 reporter, KindNames.UNUSUAL_COUNTER, node.service().calmSince(aboveSince, time));
     return clue(

@@ -22,17 +22,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** The latest series of one message on one node, and what it amounts to. */
+/**
+ * The latest series of one message on one node, and what it amounts to.
+ *
+ * @param recentRate its events a second since the previous report
+ * @param pause the latest time without it, between two reports
+ */
 record WatchedMessage(
     NodeEvidence node,
     MessageReport report,
     MessageTraits traits,
     SpanRef span,
-    boolean isWithinSpan) {
+    boolean isWithinSpan,
+    double recentRate,
+    long pause) {
   /** A single event waits this long for a stop or a symptom that accounts for it. */
   private static final long SINGLE_DELAY = 15 * SECOND;
 
   private static final long SINGLE_KEPT = 3 * MINUTE;
+
+  /** A resource is available again after this time without an error. */
+  private static final long EXHAUSTED_KEPT = 90 * SECOND;
 
   /** After a cold start, a node may wait this long for peers that have sent nothing yet. */
   static final long COLD_START = 3 * MINUTE;
@@ -66,13 +76,36 @@ record WatchedMessage(
   private static final int MIN_INTERVALS = 3;
   private static final double FLOOD_PER_SECOND = 2;
 
+  static WatchedMessage after(
+      WatchedMessage earlier,
+      boolean isSameSeries,
+      NodeEvidence node,
+      MessageReport report,
+      MessageTraits traits,
+      SpanRef span,
+      boolean isWithinSpan) {
+    long pause = earlier == null ? 0 : report.lastAt() - earlier.report.lastAt();
+    long added = isSameSeries ? report.series().count() - earlier.report.series().count() : 0;
+    double rate =
+        added > 0 ? perSecond(added, pause) : perSecond(report.series().count(), length(report));
+    // A message that is logged both within and outside spans must not change sides.
+    boolean isWithin = isSameSeries ? earlier.isWithinSpan : isWithinSpan;
+    boolean isSameBurst = earlier != null && pause < YOUNG_GAP && length(report) < YOUNG;
+    long longest = isSameBurst ? earlier.pause : pause > NO_BURST ? 0 : pause;
+    return new WatchedMessage(node, report, traits, span, isWithin, rate, longest);
+  }
+
   Clue clue(Reporter reporter, long time) {
     long idle = time - report.lastAt();
     if (!traits.exhausted().isEmpty()) {
       // A failed disk is reported by its own rule, which knows the directory.
       boolean isOwn =
           time - since() > INTERVAL && !node.hadSince(reporter, KindNames.FAILED_DISK, since());
-      boolean lasts = isOwn && idle < (node.startedAt() > report.lastAt() ? MINUTE : SINGLE_KEPT);
+      // A job that fails every few minutes is one fault.
+      boolean lasts =
+          isOwn
+              && (idle < (node.startedAt() > report.lastAt() ? MINUTE : EXHAUSTED_KEPT)
+                  || idle < pause * 5 / 4);
       return clue(
           KindNames.EXHAUSTED_RESOURCE,
           Weight.ofFault(Strength.FATAL),
@@ -80,7 +113,12 @@ record WatchedMessage(
           lasts,
           names -> Sentence.EXHAUSTED.with(names, traits.exhausted(), report.quoted()));
     }
-    boolean standsOut = isUnexpected(reporter, time) && !isChronic(reporter, time);
+    boolean isAlerting = goesOnAlerting(KindNames.NEW_MESSAGE);
+    boolean standsOut =
+        isAlerting
+            || (isUnexpected(reporter, time)
+                && !isChronic(reporter, time)
+                && recentRate >= node.service().acceptedUpTo(report.id()));
     boolean isSingleDue =
         standsOut
             && time - since() > SINGLE_DELAY
@@ -98,7 +136,7 @@ record WatchedMessage(
                   names, CodeNames.line(report.thread(), 80), report.quoted()));
     }
     boolean goesOn = goesOn(time);
-    boolean hasLasted = repeats() && isNotable() && hasLasted(reporter, time);
+    boolean hasLasted = isAlerting || (repeats() && isNotable() && hasLasted(reporter, time));
     boolean mayFollowRestart = !hasLasted && !traits.isConnectionCause() && isAtRestart();
     Novelty novelty =
         !standsOut ? Novelty.USUAL : mayFollowRestart ? Novelty.AT_RESTART : Novelty.NEW;
@@ -244,6 +282,19 @@ record WatchedMessage(
     return perSecond(report.total() - report.series().count(), since() - report.firstAt());
   }
 
+  /** Its steady rate before this series, or 0. */
+  double baseline() {
+    return isAboveUsualRate() ? usualRate() : 0;
+  }
+
+  /** Whether an open alert rests on it, and it has not fallen back to its rate before that. */
+  boolean goesOnAlerting(String kind) {
+    return node.alert(kind, report.id())
+        .filter(it -> recentRate >= 2 * it.symptom().baseline())
+        .filter(any -> recentRate >= node.service().acceptedUpTo(report.id()))
+        .isPresent();
+  }
+
   private boolean isAboveUsualRate() {
     return rate() >= RATE_FACTOR * usualRate();
   }
@@ -313,6 +364,10 @@ record WatchedMessage(
   }
 
   private long length() {
-    return report.lastAt() - since();
+    return length(report);
+  }
+
+  private static long length(MessageReport report) {
+    return report.lastAt() - report.series().since();
   }
 }

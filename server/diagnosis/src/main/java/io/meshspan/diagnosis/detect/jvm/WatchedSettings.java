@@ -190,7 +190,9 @@ final class WatchedSettings implements ClueSource {
         time > node.service().settledSince(time) + (mayBeRollout(name) ? ROLLOUT : CALM);
     boolean hasLasted = time > since + CALM && (isCalm || (isSetByHand && !mayBeRollout(name)));
     boolean isOld = isFromWatcher && isCalm && all().allMatch(it -> it.changes.get(name) == null);
-    if (node.isServer() && !difference.isExpected() && (hasLasted || isOld)) {
+    boolean isAlerting =
+        node.isAlerting(KindNames.DIFFERENT_SETTING, name + "=" + difference.value());
+    if (node.isServer() && !difference.isExpected() && (hasLasted || isOld || isAlerting)) {
       hints.add(name); // it stays one while a peer restarts
     }
     return new Clue(

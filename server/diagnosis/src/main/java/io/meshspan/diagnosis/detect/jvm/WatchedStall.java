@@ -52,7 +52,8 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
               goesOn);
       case EnumValues.RUNTIME_STALL_ACTIVITY_FILE -> {
         boolean isOwn =
-            reporter.isOpen(node.findingKey(KindNames.HUNG_DISK))
+            isAlerting(KindNames.HUNG_DISK)
+                || reporter.isOpen(node.findingKey(KindNames.HUNG_DISK))
                 || !reporter.isOpen(node.findingKey(KindNames.SLOW_DISK));
         boolean hangs = isOwn && goesOn && hasLasted(reporter, KindNames.HUNG_DISK, report.since());
         yield clue(
@@ -71,7 +72,10 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
               Math.max(report.since(), node.startedAt() + Launch.STARTING),
               false);
       default -> {
-        boolean isUsual = isUsual();
+        boolean isUsual =
+            isUsual()
+                && !isAlerting(KindNames.BLOCKED_THREADS)
+                && !isAlerting(KindNames.STUCK_THREADS);
         yield stuck(
             reporter,
             isUsual ? Strength.NONE : report.isWholePool() ? Strength.CULPRIT : Strength.MEDIUM,
@@ -101,7 +105,10 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
 
   private Clue stuck(
       Reporter reporter, Strength strength, boolean goesOn, long from, boolean mayCause) {
-    boolean isHint = goesOn && hasLasted(reporter, KindNames.STUCK_THREADS, from);
+    boolean isHint =
+        goesOn
+            && (isAlerting(KindNames.BLOCKED_THREADS)
+                || hasLasted(reporter, KindNames.STUCK_THREADS, from));
     return clue(
         KindNames.STUCK_THREADS,
         strength,
@@ -110,7 +117,12 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
   }
 
   private boolean hasLasted(Reporter reporter, String kind, long from) {
-    return report.lastAt() - from >= reporter.limits(node.findingKey(kind)).nanos(Limit.FOR);
+    return isAlerting(kind)
+        || report.lastAt() - from >= reporter.limits(node.findingKey(kind)).nanos(Limit.FOR);
+  }
+
+  private boolean isAlerting(String kind) {
+    return node.isAlerting(kind, report.place());
   }
 
   private Clue clue(String kind, Strength strength, Clue.Severity severity, boolean mayCause) {

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.detect.links;
 
+import io.meshspan.diagnosis.detect.jvm.Symptom;
+import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.support.Texts;
@@ -57,6 +59,13 @@ record ReportedStall(
         Times.bounded(span.endEpochNanos()),
         now,
         SpanRef.of(span, node.name()));
+  }
+
+  Criterion toCriterion() {
+    double level = sign == Sign.UNACKNOWLEDGED || sign == Sign.CONNECTING ? Symptom.OF_NETWORK : 0;
+    String id = Symptom.TCP + address;
+    return new Symptom(node.name(), id, node.service().name(), at, Double.NaN, level, true)
+        .toCriterion();
   }
 
   /** For how long it has lasted since a node started, or was last missing. */

@@ -4,10 +4,14 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
+import io.meshspan.diagnosis.detect.jvm.AlertVerifier;
+import io.meshspan.diagnosis.detect.jvm.Symptom;
 import io.meshspan.diagnosis.detect.links.ListenerIndex.Listener;
 import io.meshspan.diagnosis.detect.links.ReportedStall.Sign;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
@@ -18,6 +22,8 @@ import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodePair;
+import io.meshspan.diagnosis.topology.node.NodeState;
+import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
@@ -31,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -43,6 +50,7 @@ import java.util.stream.Stream;
  */
 public final class TcpStallRule implements Rule {
   private static final String KIND = KindNames.STALLED_CONNECTIONS;
+  private static final Set<String> KINDS = Set.of(KIND, KindNames.CUT, KindNames.PARTITION);
 
   /** A report holds this long, since a stall shows only while the process tries to send. */
   private static final long VALIDITY = 3 * MINUTE / 4;
@@ -53,7 +61,9 @@ public final class TcpStallRule implements Rule {
   private static final int MAX_STALLS = 5_000;
   private static final int MAX_EVIDENCE = 3;
 
+  private final Nodes nodes;
   private final Reporter reporter;
+  private final AlertVerifier verifier;
   private final ListenerIndex listeners;
   private final BoundedMap<Key, ReportedStall> stalls;
   private final Map<MeshId, FindingKey> partitions = new HashMap<>();
@@ -61,7 +71,9 @@ public final class TcpStallRule implements Rule {
 
   private record Key(Node node, String address) {}
 
-  public TcpStallRule(Reporter reporter, Runnable onDropped) {
+  public TcpStallRule(Nodes nodes, Reporter reporter, AlertVerifier verifier, Runnable onDropped) {
+    this.nodes = nodes;
+    this.verifier = verifier;
     this.reporter = reporter;
     this.listeners = new ListenerIndex(onDropped);
     this.stalls = new BoundedMap<>(MAX_STALLS, ReportedStall::arrivedAt, onDropped);
@@ -112,13 +124,55 @@ public final class TcpStallRule implements Rule {
       if (peer != null && !overflowing.contains(peer) && provesCut(stall, listener.get(), now)) {
         cuts.computeIfAbsent(peer.mesh(), any -> new LinkedHashMap<>())
             .merge(NodePair.of(stall.node(), peer), stall, (a, b) -> a.age() < b.age() ? b : a);
-      } else if (hasLasted(stall, peer == null ? stall.node() : peer, key)) {
+      } else if (reporter.find(key).filter(it -> !it.isHint()).isPresent()
+          || hasLasted(stall, peer == null ? stall.node() : peer, key)) {
         symptoms.computeIfAbsent(key, any -> new ArrayList<>()).add(stall);
       }
     }
     cuts.forEach((mesh, links) -> reportNetwork(mesh, links, now));
     symptoms.forEach((key, all) -> reportSymptom(key, all, now));
+    for (FindingReport each : reporter.open(KINDS::contains)) {
+      if (!each.isHint() && isOwn(each)) {
+        reporter.answer(each.findingKey(), healthOf(each, now), now);
+      }
+    }
     evaluatedAt = now;
+  }
+
+  /** Other rules report cuts and partitions too, from better evidence. */
+  private static boolean isOwn(FindingReport alert) {
+    return alert.evidence().stream().allMatch(it -> it.name().equals(SpanNames.RUNTIME_TCP_STALL))
+        && alert.criteria().stream().allMatch(it -> it.name().startsWith(Symptom.TCP));
+  }
+
+  /** Its stalls may go on as part of another finding. A peer that is down ends none of them. */
+  private Health healthOf(FindingReport alert, long now) {
+    Set<List<String>> own =
+        alert.criteria().stream()
+            .map(it -> List.of(it.node(), it.name()))
+            .collect(Collectors.toSet());
+    OptionalLong latest =
+        stalls.values().stream()
+            .filter(it -> own.contains(List.of(it.node().name(), Symptom.TCP + it.address())))
+            .filter(it -> listeners.find(it.address()).filter(Listener::isGone).isEmpty())
+            .mapToLong(ReportedStall::arrivedAt)
+            .max();
+    if (latest.isPresent()) {
+      return latest.getAsLong() >= evaluatedAt ? Health.FAULTY : Health.UNKNOWN;
+    }
+    Stream<Health> ofPeers =
+        alert
+            .findingKey()
+            .nodes()
+            .map(name -> nodes.healthOf(alert.mesh(), name, it -> healthOfPeer(it, now)));
+    return Health.ofAll(Stream.concat(Stream.of(verifier.healthOf(alert, now)), ofPeers));
+  }
+
+  private static Health healthOfPeer(Node peer, long now) {
+    if (peer.state() == NodeState.LEFT) {
+      return Health.GONE;
+    }
+    return peer.isUp() && now - peer.steadyAt() > VALIDITY ? Health.recovered(now) : Health.UNKNOWN;
   }
 
   private static boolean provesCut(ReportedStall stall, Listener listener, long now) {
@@ -231,8 +285,11 @@ public final class TcpStallRule implements Rule {
             all.stream().mapToLong(each -> each.at() - each.age()).min().orElseThrow(),
             all.stream().mapToLong(ReportedStall::at).max().orElseThrow(),
             statement,
-            all.stream().limit(MAX_EVIDENCE).map(ReportedStall::span).toList()),
-        VALIDITY,
+            all.stream().limit(MAX_EVIDENCE).map(ReportedStall::span).toList(),
+            all.stream().map(ReportedStall::toCriterion).toList()),
+        confidence == Confidence.POSSIBLE && !reporter.alertsOnHints(key)
+            ? VALIDITY
+            : AlertVerifier.HOLD,
         now);
   }
 
