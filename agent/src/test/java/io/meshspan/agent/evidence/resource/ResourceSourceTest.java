@@ -41,11 +41,14 @@ final class ResourceSourceTest {
 
   @TempDir private Path proc;
   @AutoClose private ResourceSource source;
+  private boolean isTcpSuspended;
   private long second;
 
   @BeforeEach
   void imitateLinux() throws IOException {
-    source = new ResourceSource(new WholeText(), proc, () -> false, () -> second * 1_000_000_000);
+    source =
+        new ResourceSource(
+            new WholeText(), proc, () -> false, () -> isTcpSuspended, () -> second * 1_000_000_000);
     write("self/stat", "7 (java) S 1 7 7 0 -1 4194560 900 0 0 0 50 10");
     write("self/limits", "Max open files            1048576              1048576    files");
     write(
@@ -187,10 +190,21 @@ final class ResourceSourceTest {
   }
 
   @Test
+  void theNetworkIsUnwatchedWhileTheSocketsAreNotRead() {
+    isTcpSuspended = true;
+    runUntil(35);
+    assertThat(reports.get("").get("unwatched")).asInstanceOf(LIST).contains("network");
+  }
+
+  @Test
   void theRealFilesAreUnderstood() throws IOException {
     source =
         new ResourceSource(
-            new WholeText(), Path.of("/proc"), () -> false, () -> second * 1_000_000_000);
+            new WholeText(),
+            Path.of("/proc"),
+            () -> false,
+            () -> false,
+            () -> second * 1_000_000_000);
     runUntil(35);
     assertThat(reports.get("").get("names"))
         .asInstanceOf(LIST)

@@ -196,11 +196,13 @@ final class TcpSourceTest {
   void aHugeTableIsLeftAloneForTenMinutes() throws IOException {
     String stalled = connection(40000, 7800, 8, OWN);
     show(1, Collections.nCopies(TcpSource.MAX_ROWS, stalled).toArray(String[]::new));
+    assertThat(source.isSuspended()).isTrue();
     show(600 / STEP, stalled);
     assertThat(reports).isEmpty();
 
     show(2, stalled);
     assertThat(reports).isNotEmpty();
+    assertThat(source.isSuspended()).isFalse();
   }
 
   @Test
