@@ -1220,8 +1220,9 @@ groups:
     brief: A node's process exits with an error during startup, or is in a crash loop.
     note: >-
       Startup means the node's first 20 s, or its first 5 minutes twice in a row. For a program that
-      was never seen as a server, it is a hint until the third failure. It ends after a clearly
-      longer run, or an hour after the last attempt.
+      was never seen as a server, it is a hint until the third failure. It is resolved once the
+      node, or a new replica, has run for 90 s. After a late exit, that run must be twice as long as
+      the failed one, up to about 5 minutes.
     check: >-
       Fix the cause that its last error names, and start it again. The node page shows the stack
       trace.
@@ -1288,7 +1289,8 @@ groups:
     brief: >-
       A process has run out of memory (OutOfMemoryError), threads, file descriptors or disk space.
     note: >-
-      A peer's error, as in an `SQLException`, does not count.
+      A peer's error, as in an `SQLException`, does not count. It is resolved 90 s after the last
+      error, or later if the errors were minutes apart or a volume is still full.
     check: >-
       Find what uses the resource, or raise its limit. The node page shows the stack trace. Then
       restart the node.
@@ -1397,7 +1399,8 @@ groups:
       time. It also alerts if file descriptors, memory maps or a container's threads reach 90 % or
       grow past 70 %. Growth means five steady rises of 2 % that reach the limit within an hour.
       Thread leaks, metaspace, direct and container memory, volumes, one busy thread, CPU throttling
-      and swapping are hints.
+      and swapping are hints. Only a collection shows that a heap has room again, so without one its
+      alert lasts about three more minutes.
     check: Find what uses the resource, or raise its limit. The node page shows its usage over time.
     next: Check the resource's usage over time on {node}, and find what is consuming it.
     evidence:
@@ -1417,11 +1420,12 @@ groups:
     brief: A process keeps logging an error that its service did not log before.
     note: >-
       It takes ten events, and one in five seconds. It must have an exception, say that a peer was
-      not reached, or have the level ERROR and a word such as "failed". What is logged within a span does not count, nor what a bad
-      request or a lost client provokes, nor what the service has logged since it was first seen.
-      Errors that begin with a restart must outlast the last start by 45 s, and the last stop by a
-      minute. On the restarted node they also need an exception and two events in five seconds, and
-      count only if its requests are not traced. An error becomes the baseline after a day.
+      not reached, or have the level ERROR and a word such as "failed". What is logged within a span
+      does not count, nor what a bad request or a lost client provokes, nor what the service has
+      logged since it was first seen. Errors that begin with a restart must outlast the last start
+      by 45 s, and the last stop by a minute. On the restarted node they also need an exception and
+      two events in five seconds, and count only if its requests are not traced. An alert lasts
+      until the error falls below one in ten seconds, or is accepted.
     check: Read the evidence and the recent changes. The node page shows the error's stack trace.
     next: Read the log of {node} around the first of these errors, and check what changed then.
     evidence:
@@ -1503,8 +1507,8 @@ groups:
     title: Server degraded
     brief: A server's latency, errors or timeouts are far above its baseline.
     note: >-
-      The counter must exceed its profile's threshold, and five times its baseline. A new level
-      becomes the baseline after 6 hours.
+      The counter must exceed its profile's threshold, and five times its baseline. While it alerts,
+      the baseline stays, until the new level is accepted.
     check: Read the evidence and the recent changes. The node page shows what else is unusual.
     next: Check {node} for new load, errors in its log, and recent configuration changes.
     evidence:
