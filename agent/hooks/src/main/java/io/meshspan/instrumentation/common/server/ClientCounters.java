@@ -169,9 +169,7 @@ public final class ClientCounters {
         namedScope = candidateScope;
         isOneOfMany = votes < requests / 2;
       } else if (baseline.age(now) > 600 * SECOND
-          && (!counter.canAlert()
-              || baseline.value() < counter.threshold()
-              || baseline.age(now) > 6 * 3600 * SECOND)) {
+          && (!counter.canAlert() || baseline.value() < counter.threshold())) {
         baseline.adopt();
       }
       idleReadings = requests == 0 ? idleReadings + 1 : 0;
