@@ -278,6 +278,18 @@ final class JvmRecoveryTest {
     assertThat(phases(backend.runUntil(720))).containsExactly("RESOLVED");
   }
 
+  @Test
+  void aRestartedServerCannotResolveTheErrorsOfAClient() {
+    jvms.run("store-1", DAYS_AGO, 300);
+    for (int at = 105; at < 300; at += 5) {
+      unusual("store-1", 5, 100, at).with("runtime.counter.subject", "client shop (user a)").add();
+    }
+    jvms.stop("store-1", 300);
+    jvms.run("store-1", 305, END);
+
+    assertThat(phases(backend().runUntil(END))).containsExactly("CLOSED_WITHOUT_DATA");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anAcceptedLevelAlertsAgainOnlyIfItWorsens(boolean isCounter) {

@@ -112,7 +112,7 @@ public record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter)
     boolean isOverdue = running.stream().anyMatch(it -> it.time(now) > symptom.lastAt() + patience);
     Health ofLeft = isOverdue ? Health.GONE : Health.UNKNOWN;
     if (!observers.isEmpty()) {
-      return observers.stream().allMatch(it -> hasLostPeer(it, symptom)) ? ofLeft : Health.UNKNOWN;
+      return observers.stream().allMatch(it -> isBlind(it, symptom)) ? ofLeft : Health.UNKNOWN;
     } else if (!symptom.hasRun()) {
       return isOfMember(alert, symptom) ? Health.UNKNOWN : ofLeft;
     }
@@ -175,20 +175,21 @@ public record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter)
           case KindNames.REPEATED_ERRORS, KindNames.DEGRADED_SERVER ->
               !node.hasLostWorkAt(symptom.lastAt());
           default ->
-              !symptom.id().startsWith(Symptom.TCP)
-                  || (time > node.shortages.tcpUnwatchedAt + QUIET && !hasLostPeer(node, symptom));
+              !symptom.id().startsWith(Symptom.TCP) || time > node.shortages.tcpUnwatchedAt + QUIET;
         };
     return isOfKindShown
+        && !isBlind(node, symptom)
         && time > symptom.lastAt() + QUIET
         && uptime > Launch.STARTING + QUIET
         && node.steadyFor() > QUIET;
   }
 
-  /** The agent ignores an address that its process has never reached. */
-  private static boolean hasLostPeer(NodeEvidence node, Symptom symptom) {
-    return symptom.id().startsWith(Symptom.TCP)
-        && symptom.level() == Symptom.OF_NETWORK
-        && node.startedAt() > symptom.lastAt();
+  /** A new process ignores an address that it has never reached, and its clients' first errors. */
+  private static boolean isBlind(NodeEvidence node, Symptom symptom) {
+    return node.startedAt() > symptom.lastAt()
+        && (symptom.id().startsWith(Symptom.TCP)
+            ? symptom.level() == Symptom.OF_NETWORK
+            : symptom.id().matches("counter .* client .*"));
   }
 
   private static boolean is(FindingReport alert, String kind) {
