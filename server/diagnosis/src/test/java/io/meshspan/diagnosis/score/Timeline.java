@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +31,7 @@ final class Timeline {
   static final long STEP = SECOND / 2;
 
   private static final Set<String> ONCE = Set.of("mesh.node_start", "mesh.node_stop");
+  private static final Pattern AGE = Pattern.compile("runtime\\.(.*\\.age|stall\\..*time)");
   private static final String UPTIME = "runtime.uptime";
 
   private final NavigableMap<Integer, List<Span>> recorded;
@@ -129,6 +131,11 @@ final class Timeline {
             span.attributes().stream()
                 .map(it -> it.key().equals(UPTIME) ? Attribute.of(UPTIME, "" + uptime) : it)
                 .map(it -> isRestarted ? ofSuccessor(it) : it)
+                .map(
+                    it ->
+                        isRestarted && isAgeAbove(it, span, uptime)
+                            ? Attribute.of(it.key(), "" + uptime)
+                            : it)
                 .toList())
         .events(
             span.events().stream()
@@ -140,6 +147,12 @@ final class Timeline {
                 .toList())
         .resource(isRestarted ? successorOf(span.resource()) : span.resource())
         .build();
+  }
+
+  /** What a process reports cannot be older than the process. */
+  private static boolean isAgeAbove(Attribute attribute, Span span, double seconds) {
+    return AGE.matcher(attribute.key()).matches()
+        && Attributes.number(span, attribute.key()) > seconds;
   }
 
   private static TraceId inRound(TraceId trace, int round) {
