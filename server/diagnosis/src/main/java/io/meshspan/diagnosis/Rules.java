@@ -159,7 +159,7 @@ final class Rules {
         "messages",
         new MessageRule(nodes, reporter, recent, contacts, linkFaults, linkStates, onLinkDropped));
     runtime = new RuntimeRule(nodes, reporter, blindSpots.counter(BlindSpot.Reason.TOO_MANY_NODES));
-    rules.add("link-state", new TcpStallRule(nodes, reporter, runtime.verifier(), onLinkDropped));
+    rules.add("link-state", new TcpStallRule(nodes, reporter, runtime::healthOf, onLinkDropped));
     rules.add("clock", new ClockRule(nodes, reporter));
     groups =
         rules.add(

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
@@ -19,10 +20,7 @@ import java.util.stream.Stream;
  * Decides whether an alert about JVM diagnostics has ended. The agent reports a fault only while it
  * lasts. So the proof is that the same node, or its successor, has reported for a while without it.
  */
-public record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
-  /** An alert is not unverified before a status has had time to show its end. */
-  public static final long HOLD = 100 * SECOND;
-
+record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
   /** Longer than the agent's slowest period of a minute, so that a steady fault does not flap. */
   private static final long QUIET = 70 * SECOND;
 
@@ -58,7 +56,7 @@ public record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter)
   }
 
   /** A node that was removed does not count if another one shows that their fault is over. */
-  public Health healthOf(FindingReport alert, long now) {
+  Health healthOf(FindingReport alert, long now) {
     List<Symptom> symptoms = symptomsOf(alert);
     List<Health> parts =
         symptoms.stream().map(it -> healthOf(alert, it, QUIET + Launch.STARTING, now)).toList();

@@ -13,6 +13,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.model.names.KindNames;
 import java.util.ArrayList;
@@ -263,7 +264,7 @@ final class EvidenceFindings {
             it.statement(),
             it.evidence(),
             criteria),
-        isHint ? KEEP : AlertVerifier.HOLD,
+        isHint ? KEEP : Symptom.HOLD,
         now);
   }
 }

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.topology.Place;
 import java.util.Collections;
 import java.util.Comparator;
@@ -78,7 +79,7 @@ final class HarmFindings {
                 .limit(MAX_SPANS)
                 .toList(),
             clues.stream().map(it -> it.node().symptomOf(it, kind).toCriterion()).toList()),
-        AlertVerifier.HOLD,
+        Symptom.HOLD,
         now);
     reporter.setCheck(key, worst.advice().map(text -> new Note(Note.Type.CHECK, text)));
     // A fault of any node may show on its peers.

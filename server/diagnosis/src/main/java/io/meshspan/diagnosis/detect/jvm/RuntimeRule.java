@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.consumers.SpanFields;
@@ -52,8 +53,9 @@ public final class RuntimeRule implements Rule {
     return index;
   }
 
-  public AlertVerifier verifier() {
-    return verifier;
+  /** The health of another rule's alert whose criteria are symptoms. */
+  public Health healthOf(FindingReport alert, long now) {
+    return verifier.healthOf(alert, now);
   }
 
   public long withUnwatchedResources() {

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.meshspan.diagnosis.detect.links;
 
-import io.meshspan.diagnosis.detect.jvm.Symptom;
 import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Sentence;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;

@@ -4,8 +4,6 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
-import io.meshspan.diagnosis.detect.jvm.AlertVerifier;
-import io.meshspan.diagnosis.detect.jvm.Symptom;
 import io.meshspan.diagnosis.detect.links.ListenerIndex.Listener;
 import io.meshspan.diagnosis.detect.links.ReportedStall.Sign;
 import io.meshspan.diagnosis.finding.Confidence;
@@ -18,6 +16,7 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
+import io.meshspan.diagnosis.report.Symptom;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,7 +63,7 @@ public final class TcpStallRule implements Rule {
 
   private final Nodes nodes;
   private final Reporter reporter;
-  private final AlertVerifier verifier;
+  private final BiFunction<FindingReport, Long, Health> ofObservers;
   private final ListenerIndex listeners;
   private final BoundedMap<Key, ReportedStall> stalls;
   private final Map<MeshId, FindingKey> partitions = new HashMap<>();
@@ -71,9 +71,13 @@ public final class TcpStallRule implements Rule {
 
   private record Key(Node node, String address) {}
 
-  public TcpStallRule(Nodes nodes, Reporter reporter, AlertVerifier verifier, Runnable onDropped) {
+  public TcpStallRule(
+      Nodes nodes,
+      Reporter reporter,
+      BiFunction<FindingReport, Long, Health> ofObservers,
+      Runnable onDropped) {
     this.nodes = nodes;
-    this.verifier = verifier;
+    this.ofObservers = ofObservers;
     this.reporter = reporter;
     this.listeners = new ListenerIndex(onDropped);
     this.stalls = new BoundedMap<>(MAX_STALLS, ReportedStall::arrivedAt, onDropped);
@@ -165,7 +169,7 @@ public final class TcpStallRule implements Rule {
             .findingKey()
             .nodes()
             .map(name -> nodes.healthOf(alert.mesh(), name, it -> healthOfPeer(it, now)));
-    return Health.ofAll(Stream.concat(Stream.of(verifier.healthOf(alert, now)), ofPeers));
+    return Health.ofAll(Stream.concat(Stream.of(ofObservers.apply(alert, now)), ofPeers));
   }
 
   private static Health healthOfPeer(Node peer, long now) {
@@ -287,9 +291,7 @@ public final class TcpStallRule implements Rule {
             statement,
             all.stream().limit(MAX_EVIDENCE).map(ReportedStall::span).toList(),
             all.stream().map(ReportedStall::toCriterion).toList()),
-        confidence == Confidence.POSSIBLE && !reporter.alertsOnHints(key)
-            ? VALIDITY
-            : AlertVerifier.HOLD,
+        confidence == Confidence.POSSIBLE && !reporter.alertsOnHints(key) ? VALIDITY : Symptom.HOLD,
         now);
   }
 

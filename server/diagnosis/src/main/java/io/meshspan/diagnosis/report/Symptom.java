@@ -1,4 +1,6 @@
-package io.meshspan.diagnosis.detect.jvm;
+package io.meshspan.diagnosis.report;
+
+import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Criterion;
 import java.util.Optional;
@@ -21,6 +23,9 @@ public record Symptom(
     double baseline,
     double level,
     boolean hasRun) {
+  /** An alert is not unverified before a status has had time to show its end. */
+  public static final long HOLD = 100 * SECOND;
+
   /** Begins the ID of a TCP stall, before the address. */
   public static final String TCP = "tcp ";
 
@@ -33,7 +38,7 @@ public record Symptom(
   }
 
   /** Empty for a criterion of another rule. */
-  static Optional<Symptom> of(Criterion stored) {
+  public static Optional<Symptom> of(Criterion stored) {
     String[] parts = stored.value().split(" ", 5);
     try {
       return Optional.of(
