@@ -76,7 +76,6 @@ public final class FindingLog {
 
   private long lastId;
   private long suspendedAt = NEVER;
-  private long flushedAt = NEVER;
   private long sourcesAt = NEVER;
 
   /**
@@ -395,24 +394,6 @@ public final class FindingLog {
     }
   }
 
-  public void end(FindingKey findingKey, long at) {
-    answer(findingKey, Health.recovered(Long.MAX_VALUE, at), at);
-  }
-
-  public void expire(FindingKey findingKey) {
-    findOpen(findingKey)
-        .filter(it -> findingKey.isAbsence() || suspendedAt == NEVER)
-        .filter(
-            it ->
-                it.report().isHint()
-                    || findingKey.isAboutSilence()
-                    || sources
-                        .of(it.report(), flushedAt)
-                        .map(source -> !source.isSilent() && source.lastSeenAt() >= flushedAt)
-                        .orElse(true))
-        .ifPresent(it -> end(findingKey, NEVER));
-  }
-
   /** Whether a sender is known whose spans would show that this fault has ended. */
   public boolean hasSource(FindingReport report, long now) {
     return sources.of(report, now).isPresent();
@@ -545,7 +526,6 @@ public final class FindingLog {
    *     incident
    */
   public List<Finding> flush(long now) {
-    flushedAt = now;
     recurred.forEach(this::separateIfUnrelated);
     recurred.clear();
     overflow.summaries(now).forEach(it -> report(it.report(), it.lastSeen(), 5 * SECOND, now));
@@ -573,10 +553,6 @@ public final class FindingLog {
     Verification verification = open.get(key);
     if (isSourceDue && !report.isHint() && !key.isAboutSilence()) {
       verification.setSource(sources.of(report, now));
-    }
-    if (suspendedAt == NEVER && Unconverted.contains(report.kind()) && !Overflow.isSummary(key)) {
-      Optional<Source> source = key.isAboutSilence() ? Optional.empty() : sources.of(report, now);
-      answer(key, Health.healthy(Math.min(now, source.map(Source::lastSeenAt).orElse(now))), now);
     }
     if (Overflow.isSummary(key) && now > verification.holdsUntil()) {
       answer(key, Health.GONE, now); // no rule verifies the alerts that it stands for

@@ -229,30 +229,6 @@ public final class Reporter {
     return settings.rules().limits(findingKey, kinds.get(findingKey.kind()).limits());
   }
 
-  public void end(FindingKey findingKey, long at) {
-    log.end(findingKey, at);
-  }
-
-  /** Ends a finding at the time at which its fault was last seen. */
-  public void expire(FindingKey findingKey) {
-    log.expire(findingKey);
-  }
-
-  /** Ends a finding whose fault is no longer watched, without claiming a recovery. */
-  public void abandon(FindingKey findingKey, long at) {
-    log.unwatch(findingKey, at);
-  }
-
-  /** Extends a finding's expiry, if it is open. */
-  public void keep(FindingKey findingKey, long now) {
-    log.answer(findingKey, Health.FAULTY, now);
-  }
-
-  /** Extends the expiry of all findings in a mesh that cannot be observed at present. */
-  public void keepAll(MeshId mesh, long now) {
-    log.openIn(mesh).forEach(each -> keep(each.report().findingKey(), now));
-  }
-
   public void withdraw(FindingKey findingKey, long since) {
     log.withdraw(findingKey, since);
   }

@@ -57,7 +57,7 @@ public final class SustainedFindings {
   }
 
   /** Forgets the conditions that were not passed to {@link #accept} in this evaluation. */
-  public void endUnseen() {
+  public void forgetUnseen() {
     open.keySet().retainAll(seen);
     seen.clear();
   }

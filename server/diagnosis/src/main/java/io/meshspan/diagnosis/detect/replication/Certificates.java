@@ -92,7 +92,7 @@ public final class Certificates {
     reportedAt = now;
     statuses.values().removeIf(each -> each.node().isRetired() || now - each.at() > 5 * MINUTE);
     statuses.values().forEach(status -> report(status, now));
-    expiring.endUnseen();
+    expiring.forgetUnseen();
     checks.verify(KindNames.EXPIRING_CERTIFICATE, statuses, (open, any) -> Health.UNKNOWN, now);
   }
 

@@ -62,7 +62,7 @@ final class ClusterEvaluator {
     findStalled(cluster, now);
     findOffline(cluster.filter(each -> !withoutLeader.contains(each.node())), now);
     inSync.evaluate(cluster, now);
-    Stream.of(fenced, stalled, offline).forEach(SustainedFindings::endUnseen);
+    Stream.of(fenced, stalled, offline).forEach(SustainedFindings::forgetUnseen);
     return exists;
   }
 

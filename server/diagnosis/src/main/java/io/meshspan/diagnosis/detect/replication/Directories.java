@@ -84,7 +84,7 @@ public final class Directories {
             }
           }
         });
-    failed.endUnseen();
+    failed.forgetUnseen();
     checks.verify(KindNames.FAILED_DISK, byNode, (open, own) -> healthOf(own), now);
   }
 

@@ -128,7 +128,7 @@ public final class Handshakes {
                         Rejection::by,
                         name -> certificates.expiryOf(mesh, name, now).isPresent())
                     .forEach((cause, own) -> report(mesh, cause, own, now)));
-    findings.endUnseen();
+    findings.forgetUnseen();
     if (reporter.open(KindNames.FAILED_HANDSHAKE).isEmpty()) {
       workedAt.clear();
     }

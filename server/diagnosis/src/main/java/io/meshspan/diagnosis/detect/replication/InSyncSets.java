@@ -127,7 +127,7 @@ final class InSyncSets {
     cluster
         .blame(UNDER_REPLICATED, faulty::contains, name -> isSuspect(name, now))
         .forEach(blame -> report(blame, now));
-    outOfSync.endUnseen();
+    outOfSync.forgetUnseen();
     flaps.values().forEach(recent -> recent.removeIf(each -> now - each.at() > FLAPS_WITHIN));
     flaps.values().removeIf(Deque::isEmpty);
   }

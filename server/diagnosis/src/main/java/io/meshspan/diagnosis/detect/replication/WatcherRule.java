@@ -81,7 +81,7 @@ public final class WatcherRule implements Rule {
 
     statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
-    lost.endUnseen();
+    lost.forgetUnseen();
     reporter.verify(
         KindNames.LOST_CLUSTER,
         open -> statuses.of(open.mesh()).map(it -> healthOf(it, now)).orElse(Health.GONE),

@@ -44,7 +44,7 @@ final class LostQuorums {
     if (ring.anyStatus(each -> !each.unavailableKeyspaces().isEmpty(), now).isPresent()) {
       ring.servingByDatacenter(now).values().forEach(nodes -> evaluate(nodes, now));
     }
-    findings.endUnseen();
+    findings.forgetUnseen();
   }
 
   Health healthOf(FindingReport open, long now) {

@@ -34,7 +34,7 @@ final class Schemas {
     if (ring.anyStatus(each -> !each.schemaVersion().equals(some), now).isPresent()) {
       compare(now);
     }
-    findings.endUnseen();
+    findings.forgetUnseen();
   }
 
   /** Only agreement with most of the ring counts: the nodes with the other schema may be away. */
