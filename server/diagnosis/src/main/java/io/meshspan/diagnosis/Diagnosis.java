@@ -19,7 +19,6 @@ import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.model.consumers.GroupLag;
-import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
@@ -230,13 +229,10 @@ public final class Diagnosis {
    */
   public void accept(FindingKey findingKey, String by) {
     Optional<Finding> accepted = log.accept(findingKey, by);
-    accepted.ifPresent(each -> rules.accept(each.report(), evaluatedAt));
-    // An affected service has no fault of its own.
-    log.open()
-        .filter(each -> each.report().kind().equals(KindNames.AFFECTED_SERVICE))
-        .filter(each -> accepted.filter(it -> it.id() == each.cause().orElse(0)).isPresent())
-        .toList()
-        .forEach(each -> accept(each.report().findingKey(), by));
+    if (accepted.isPresent()) {
+      rules.accept(accepted.get().report(), evaluatedAt);
+      log.affectedBy(findingKey).forEach(each -> accept(each, by));
+    }
   }
 
   public boolean knows(MeshId mesh, String node) {

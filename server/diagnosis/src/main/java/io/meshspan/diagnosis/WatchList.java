@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lets the operator stop watching nodes, services and kinds. Their open findings close without
@@ -78,8 +79,10 @@ record WatchList(Nodes nodes, Rules rules, FindingLog log) {
   }
 
   void closeIgnoredKinds(DiagnosisSettings settings, long now) {
-    open(each -> settings.ignoredKinds().contains(each.kind()))
-        .forEach(each -> log.unwatch(each.findingKey(), now));
+    open(each -> settings.ignoredKinds().contains(each.kind())).stream()
+        .map(FindingReport::findingKey)
+        .flatMap(key -> Stream.concat(Stream.of(key), log.affectedBy(key).stream()))
+        .forEach(key -> log.unwatch(key, now));
   }
 
   /** Forgets senders, and closes the findings that only they could show, or that are named. */

@@ -47,18 +47,21 @@ final class KindsInSourcesTest {
 
     assertThat(shared)
         .isEqualTo(
-            Map.of(
+            Map.ofEntries(
                 // Each of these detectors reports the kind, from spans of its own.
-                "CLOCK_SKEW", Set.of("nodes", "ring"),
-                "DELAY", Set.of("links", "ring"),
-                "LOST_WRITES", Set.of("consumers", "replication"),
-                "NO_LEADER", Set.of("raft", "replication"),
-                "SLOW_REPLICA", Set.of("nodes", "requests", "ring"),
+                Map.entry("CLOCK_SKEW", Set.of("nodes", "ring")),
+                Map.entry("DELAY", Set.of("links", "ring")),
+                Map.entry("LOST_WRITES", Set.of("consumers", "replication")),
+                Map.entry("NO_LEADER", Set.of("raft", "replication")),
+                Map.entry("SLOW_REPLICA", Set.of("nodes", "requests", "ring")),
+                // A group's statuses show the leader that its elections lacked.
+                Map.entry("SPLIT_VOTE", Set.of("raft", "replication")),
+                Map.entry("UNSTABLE_LEADER", Set.of("raft", "replication")),
                 // A JVM's report of a disk or a CPU may be the fault that the node has reported
                 // itself. A link would not do: it could hide a full heap, which has the same kind.
-                "FAILED_DISK", Set.of("jvm", "replication"),
-                "FILLING_DISK", Set.of("jvm", "replication"),
-                "PAUSE", Set.of("jvm", "nodes"),
-                "SLOW_DISK", Set.of("jvm", "replication", "ring")));
+                Map.entry("FAILED_DISK", Set.of("jvm", "replication")),
+                Map.entry("FILLING_DISK", Set.of("jvm", "replication")),
+                Map.entry("PAUSE", Set.of("jvm", "nodes")),
+                Map.entry("SLOW_DISK", Set.of("jvm", "replication", "ring"))));
   }
 }

@@ -232,7 +232,8 @@ final class LastingServiceFaultsTest {
     assertThat(backend.runUntil(260).states())
         .filteredOn(each -> !each.startsWith("clock-skew"))
         .containsExactly("failing-requests stock ended", "affected-service web ended");
-    List<Finding> ended = backend.alerts().stream().filter(each -> !each.isOpen()).toList();
+    List<Finding> ended =
+        backend.alerts().stream().filter(it -> !it.report().kind().equals("clock-skew")).toList();
     assertThat(Incident.of(ended)).hasSize(1);
     assertThat(Scene.seconds(ended.get(0).report().since()) + (service.equals("web") ? 0 : age))
         .isBetween(148.0, 153.0);

@@ -105,7 +105,7 @@ final class SilentSourcesTest {
     assertThat(backend.runUntil(600).states()).contains("deadlock store-1 open, no data");
     assertThat(backend.restartAt(700, data).runUntil(HOUR).states())
         .contains("deadlock store-1 open, no data");
-    assertThat(backend.runUntil(HOUR + 70).states()).contains("deadlock store-1 ended");
+    assertThat(backend.runUntil(HOUR + 120).states()).contains("deadlock store-1 ended");
   }
 
   @Test
@@ -144,12 +144,13 @@ final class SilentSourcesTest {
   }
 
   @Test
-  void aGracefulShutdownEndsTheNodesIncident() {
+  void aGracefulShutdownIsNoRecovery() {
     deadlockUntil(100);
     jvms.stop("store-1", 101);
+    LiveBackend backend = new LiveBackend(jvms.scene.spans());
 
-    assertThat(new LiveBackend(jvms.scene.spans()).runUntil(200).states())
-        .containsExactly("deadlock store-1 ended");
+    assertThat(backend.runUntil(300).states()).containsExactly("deadlock store-1 open, no data");
+    assertThat(backend.runUntil(1_100).states()).containsExactly("deadlock store-1 ended, no data");
   }
 
   @Test
@@ -185,7 +186,7 @@ final class SilentSourcesTest {
     shop.run(HOUR, HOUR + 400, 4);
     LiveBackend backend = new LiveBackend(shop.scene.spans()).runUntil(600).restartAt(700, data);
 
-    assertThat(backend.runUntil(HOUR + 20).states())
+    assertThat(backend.runUntil(HOUR - 1).states())
         .contains("failing-requests payments open, no data");
     assertThat(backend.runUntil(HOUR + 390).states()).allMatch(each -> each.endsWith(" ended"));
   }
@@ -225,7 +226,7 @@ final class SilentSourcesTest {
   }
 
   @Test
-  void aRestoredAlertOfAWatchedClusterExpiresOnlyAfterAMinuteWithoutAReport() {
+  void aRestoredAlertOfAWatchedClusterEndsOnceItsBrokerIsSeenAgain() {
     Scene scene = new Scene();
     SimulatedWatcher watcher = new SimulatedWatcher(scene, "w", 5);
     watcher.healthy(0, 60);
@@ -233,7 +234,7 @@ final class SilentSourcesTest {
     watcher.healthy(210, 600);
     LiveBackend backend = new LiveBackend(scene.spans()).runUntil(200).restartAt(205, data);
 
-    assertThat(backend.runUntil(260).states()).contains("fenced-broker k6 open");
+    assertThat(backend.runUntil(209).states()).contains("fenced-broker k6 open");
     assertThat(backend.runUntil(275).alerts()).noneMatch(Finding::isOpen);
   }
 

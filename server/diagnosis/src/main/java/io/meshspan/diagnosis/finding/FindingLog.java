@@ -406,6 +406,16 @@ public final class FindingLog {
     findOpen(findingKey).ifPresent(each -> apply(each, Event.UNWATCHED, at, ""));
   }
 
+  /** The findings about services that this one has affected. They have no fault of their own. */
+  public List<FindingKey> affectedBy(FindingKey findingKey) {
+    long id = latestIds.getOrDefault(findingKey.stable(), -1L);
+    return open()
+        .filter(each -> each.report().kind().equals(KindNames.AFFECTED_SERVICE))
+        .filter(each -> each.cause().orElse(0) == id)
+        .map(FindingLog::keyOf)
+        .toList();
+  }
+
   /** Closes a finding as the new normal. Returns empty unless it is open and acceptable. */
   public Optional<Finding> accept(FindingKey findingKey, String by) {
     Optional<Finding> accepted = findOpen(findingKey).filter(Finding::isAcceptable);

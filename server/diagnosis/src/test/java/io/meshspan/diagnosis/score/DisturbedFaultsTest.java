@@ -66,7 +66,8 @@ final class DisturbedFaultsTest {
     HEARTBEATS,
     NEIGHBOR,
     LATE_SPANS,
-    PROMPT_END
+    PROMPT_END,
+    END_WHILE_DOWN
   }
 
   /**
@@ -127,7 +128,7 @@ final class DisturbedFaultsTest {
           cases = cases == null ? casesOf(file) : cases;
           cases.stream()
               .filter(it -> it.fault().name().equals(fault.name()))
-              .filter(it -> check != Check.PROMPT_END || it.showsRecovery())
+              .filter(it -> check.compareTo(Check.PROMPT_END) < 0 || it.showsRecovery())
               .filter(any -> exempt.stream().noneMatch(it -> it.matcher(name).matches()))
               .forEach(it -> tests.add(dynamicTest(name, () -> run(name, it, check))));
         }
@@ -185,7 +186,7 @@ final class DisturbedFaultsTest {
     Random random = new Random(SEED + name.hashCode());
     switch (check) {
       case LATE_SPANS -> alertsOnTime(name, fault, random.nextBoolean() ? 3 * MINUTE : HOUR);
-      case PROMPT_END -> endsPromptly(name, fault);
+      case PROMPT_END, END_WHILE_DOWN -> ends(name, fault, check);
       default -> staysOpen(name, fault, check, random);
     }
   }
@@ -290,12 +291,17 @@ final class DisturbedFaultsTest {
   }
 
   /** Repeats the last healthy seconds if the next fault comes sooner. */
-  private static void endsPromptly(String name, Case fault) {
+  private void ends(String name, Case fault, Check check) throws IOException {
     int healthy = fault.healthyUntil();
     int end = step(fault.fault().end());
     int period = Math.min(60, (healthy - end) / 40 * 20);
     Timeline timeline = fault.recording().repeating(healthy - period, healthy);
-    SimulatedBackend backend = playedUntil(end + step(120), timeline, 0);
+    SimulatedBackend backend = playedUntil(Math.max(fault.end(), fault.alertAt()), timeline, 0);
+    if (check == Check.END_WHILE_DOWN) {
+      backend.restart(step(60), Files.createTempDirectory(data, "run"));
+    }
+    backend.runUntil(
+        end + (check == Check.PROMPT_END ? step(120) : AFTERMATH), 1, timeline::at, step -> {});
     long incident = fault.alertIn(backend).orElseThrow().incident();
 
     assertThat(Incident.of(backend.diagnosis().findings()))

@@ -474,6 +474,9 @@ public final class ChangeDetector {
     double halfway = (changePoint.usualShare() + changePoint.share()) / 2;
     isOngoing = window.latest(3, enough / 2).share() >= halfway;
     ObservationCounts all = window.since(changePoint.since());
+    if (all.badObservations == 0) {
+      return State.CHANGED; // its recovery is measured against the fault's last level
+    }
     double evidence =
         ratio(
                 policy,

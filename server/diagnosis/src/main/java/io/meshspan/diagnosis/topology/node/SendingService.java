@@ -242,7 +242,8 @@ public final class SendingService {
     if (hasOutage) {
       return expectedSenders().isEmpty() ? Health.GONE : Health.FAULTY;
     }
-    return isRestored || isOverdue(now) ? Health.UNKNOWN : Health.recovered(now);
+    long end = lastSenders().mapToLong(Sender::lastEnd).max().orElse(NEVER);
+    return isRestored || isOverdue(now) ? Health.UNKNOWN : Health.recovered(now, end);
   }
 
   /** The last spans of the expected senders, unless the backend has restarted since. */

@@ -112,6 +112,8 @@ final class FaultFinder {
                     && !isOpen.test(each.findingKey())
                     && (mayBeHiccups(each)
                         || isSmallBatch(each)
+                        // The signals of one fault do not all recover at once.
+                        || each.signals.stream().noneMatch(signal -> signal.detector.isOngoing())
                         // A restored alert has these signals, and blames another component.
                         || each.signals.stream().allMatch(signal -> signal.isResumed)));
     return List.copyOf(finder.faults.values());
