@@ -13,6 +13,8 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingMatcher;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.FindingState.Phase;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.diagnosis.score.Scorecard.Notice;
@@ -263,7 +265,10 @@ final class DisturbedFaultsTest {
     var mesh = alert.report().mesh();
     List<String> others = new ArrayList<>(backend.diagnosis().nodeNames().get(mesh));
     others.removeAll(alert.report().subjectTexts());
+    // Without the nodes or the watcher that report it, an alert is meant to close.
     others.removeAll(alert.report().nodes().toList());
+    others.removeAll(alert.report().evidence().stream().map(SpanRef::node).toList());
+    others.remove(Subject.Whole.MESH.text());
     if (!others.isEmpty()) {
       String neighbor = others.get(random.nextInt(others.size()));
       Clock clock = Clock.fixed(Instant.EPOCH.plusNanos(alert.foundAt()), ZoneOffset.UTC);
@@ -283,11 +288,13 @@ final class DisturbedFaultsTest {
   private static void alertsOnTime(String name, Case fault, long age) {
     SimulatedBackend backend = playedUntil(fault.alertAt() + step(30), fault.recording(), age);
 
-    assertThat(fault.alertIn(backend).map(each -> each.foundAt() - age))
+    // Its subject may widen later, from a node to its service.
+    assertThat(backend.diagnosis().findings())
         .as("%s: spans that are %s min old", name, age / MINUTE)
-        .hasValueSatisfying(
-            at ->
-                assertThat(Playback.seconds(at)).as(name).isGreaterThan(fault.fault().start() - 2));
+        .filteredOn(each -> Playback.seconds(each.foundAt() - age) > fault.fault().start() - 2)
+        .filteredOn(each -> !each.report().isHint())
+        .extracting(each -> Case.keyOf(each).kind())
+        .contains(Case.keyOf(fault.alert()).kind());
   }
 
   /** Repeats the last healthy seconds if the next fault comes sooner. */

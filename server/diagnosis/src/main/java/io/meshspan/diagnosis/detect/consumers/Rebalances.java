@@ -88,7 +88,6 @@ final class Rebalances {
   private final Deque<MemberChange> changes = new ArrayDeque<>();
   private final Deque<Occurrence> occurrences = new ArrayDeque<>();
   private long stormEndsAt = Long.MAX_VALUE;
-  private Optional<Reason> lastReason = Optional.empty();
 
   /**
    * Returns the storm that this change starts or continues.
@@ -100,11 +99,11 @@ final class Rebalances {
       occurrences.clear();
       stormEndsAt = Long.MAX_VALUE;
     }
-    lastReason = reasonOf(change, hasStalled);
     Optional<Storm> storm =
-        lastReason.flatMap(
-            reason ->
-                count(new Occurrence(change.at(), reason, change.member(), change.memberId())));
+        reasonOf(change, hasStalled)
+            .flatMap(
+                reason ->
+                    count(new Occurrence(change.at(), reason, change.member(), change.memberId())));
     storm.ifPresent(each -> stormEndsAt = each.until() + each.quietTime());
     changes.removeIf(each -> change.at() - each.at() > KEPT_FOR);
     keep(changes, change);
@@ -115,11 +114,6 @@ final class Rebalances {
       forget(Reason.BRIEF_STAY); // a batch has ended
     }
     return storm;
-  }
-
-  /** Whether the last change had the reason of this name. */
-  boolean hasRepeated(String reason) {
-    return lastReason.filter(each -> each.name().equals(reason)).isPresent();
   }
 
   /**

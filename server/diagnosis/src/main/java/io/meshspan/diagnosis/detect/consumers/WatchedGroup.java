@@ -132,13 +132,8 @@ final class WatchedGroup {
         .add(change, hasStalled)
         .filter(storm -> storm.reason() != Rebalances.Reason.REJOIN || !mayBeBatchJob(storm))
         .ifPresent(storm -> reportStorm(storm, ref, now));
-    findings.verify(
-        KindNames.REBALANCE_STORM,
-        open ->
-            open.criteria().stream().map(Criterion::name).anyMatch(rebalances::hasRepeated)
-                ? Health.FAULTY
-                : Health.UNKNOWN,
-        now);
+    // A storm may go on for another reason, or with a pattern that a gap has broken.
+    findings.verify(KindNames.REBALANCE_STORM, any -> Health.FAULTY, now);
   }
 
   void onStatus(GroupLag next, SpanRef ref, Collection<WatchedGroup> others, long now) {
@@ -224,7 +219,7 @@ final class WatchedGroup {
             storm.until(),
             statement,
             List.of(ref),
-            List.of(Criterion.of("", storm.reason().name()), Criterion.hold(storm.quietTime()))),
+            List.of(Criterion.hold(storm.quietTime()))),
         Optional.empty(),
         lag == null ? List.of() : lag.partitions(),
         storm.quietTime(),

@@ -166,7 +166,7 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
     boolean isOfKindShown =
         switch (alert.kind()) {
           case KindNames.FAILED_START, KindNames.RESTART_LOOP -> uptime > symptom.level();
-          case KindNames.EXHAUSTED_RESOURCE -> !node.shortages.hasFullVolume(time);
+          case KindNames.EXHAUSTED_RESOURCE -> !node.shortages.hasFullResource(time);
           case KindNames.DEAD_THREAD -> !isSameProcess;
           case KindNames.NEW_MESSAGE, KindNames.DIFFERENT_SETTING ->
               !isSameProcess || node.watchedFor() > Math.min(SLOW_PERIOD, time - symptom.lastAt());

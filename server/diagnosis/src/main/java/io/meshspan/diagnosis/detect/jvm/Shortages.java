@@ -257,14 +257,19 @@ final class Shortages implements ClueSource {
     return Stream.of(kinds).anyMatch(it -> node.hadSince(reporter, it, report.lastAt() - MINUTE));
   }
 
-  boolean hasFullVolume(long time) {
+  /** Whether a resource that can run out is still used up, even if nothing has failed lately. */
+  boolean hasFullResource(long time) {
     return entries.values().stream()
         .map(Entry::report)
+        .filter(it -> it.isOfUse() && it.limit() > 0 && it.goesOnAt(time))
         .anyMatch(
             it ->
-                it.use().type().equals("volume")
-                    && it.goesOnAt(time)
-                    && it.value() >= VOLUME_FULL * it.limit());
+                switch (it.use().type()) {
+                  case "volume" -> it.value() >= VOLUME_FULL * it.limit();
+                  case "metaspace", "direct_memory", "descriptors", "memory_maps" ->
+                      it.value() >= NEARLY_ALL * it.limit();
+                  default -> false;
+                });
   }
 
   @Override

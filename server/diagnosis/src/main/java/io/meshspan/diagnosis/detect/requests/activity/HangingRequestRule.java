@@ -103,17 +103,11 @@ public final class HangingRequestRule implements Rule {
   }
 
   /**
-   * A process reports its open requests, so it is healthy if it runs without such reports. Its
-   * successor must complete a request of the operation.
+   * A request of the operation must complete. The process that hung is then healthy if it reports
+   * no more open ones, and its successor if it goes on completing them.
    */
   private Health healthOf(FindingReport open, Criterion criterion) {
     long[] value = Stream.of(criterion.value().split(" ", -1)).mapToLong(Long::parseLong).toArray();
-    Node node = nodes.named(open.mesh(), criterion.node()).filter(Node::isUp).orElse(null);
-    if (node != null && node.process() != null && node.process().run().hashCode() == value[0]) {
-      long seenAt = node.activity().lastSeenAt();
-      boolean isForgotten = Math.max(node.activity().firstSeenAt(), node.missingAt()) > value[1];
-      return isForgotten && seenAt < value[2] ? Health.UNKNOWN : Health.healthy(seenAt);
-    }
     TracedService service = graph.knownService(open.mesh(), open.subjects().get(0).text());
     if (service == null) {
       return Health.UNKNOWN;
@@ -124,6 +118,15 @@ public final class HangingRequestRule implements Rule {
         operation != null
             ? operation.failures.detector.lastObservedAt()
             : WITHOUT_ROUTE.matcher(criterion.name()).matches() ? servedAt : value[1];
+    Node node = nodes.named(open.mesh(), criterion.node()).filter(Node::isUp).orElse(null);
+    if (node != null
+        && node.process() != null
+        && node.process().run().hashCode() == value[0]
+        && completedAt > value[1]) {
+      long seenAt = node.activity().lastSeenAt();
+      boolean isForgotten = Math.max(node.activity().firstSeenAt(), node.missingAt()) > value[1];
+      return isForgotten && seenAt < value[2] ? Health.UNKNOWN : Health.healthy(seenAt);
+    }
     boolean isNoLongerCalled = servedAt - Math.max(completedAt, service.firstSeenAt) > RECENT;
     return isNoLongerCalled ? Health.GONE : Health.healthy(completedAt);
   }
