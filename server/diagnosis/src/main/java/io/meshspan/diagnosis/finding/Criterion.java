@@ -21,8 +21,16 @@ public record Criterion(String node, String name, String value, boolean isBaseli
     return new Criterion(node, name, "", false);
   }
 
+  public static Criterion of(String node, String name, long number) {
+    return new Criterion(node, name, Long.toString(number), false);
+  }
+
   /** Its value as a number; 0 unless it is one. */
   public long number() {
-    return value.matches("[0-9]{1,18}") ? Long.parseLong(value) : 0;
+    try {
+      return Long.parseLong(value);
+    } catch (NumberFormatException e) {
+      return 0;
+    }
   }
 }

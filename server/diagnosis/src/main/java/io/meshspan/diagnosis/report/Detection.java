@@ -30,4 +30,9 @@ public record Detection(
       List<SpanRef> evidence) {
     this(findingKey, confidence, since, lastSeen, statement, evidence, List.of());
   }
+
+  /** Returns a copy with these criteria. */
+  public Detection with(List<Criterion> others) {
+    return new Detection(findingKey, confidence, since, lastSeen, statement, evidence, others);
+  }
 }

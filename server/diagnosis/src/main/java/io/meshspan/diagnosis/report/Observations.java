@@ -127,7 +127,7 @@ public final class Observations {
         // A successor's reports open another finding, so they cannot keep this one.
         boolean isOfSuccessor = !List.of("", node.name()).contains(each.criterion.node());
         if ((outcome == Outcome.FAULTY || (outcome == Outcome.SUSPECT && isOfSuccessor))
-            && isAlert(each)) {
+            && reporter.isAlerting(each.finding)) {
           reporter.answer(each.finding, Health.FAULTY, now);
         }
       }
@@ -139,13 +139,12 @@ public final class Observations {
   public Optional<Criterion> ofAlert(Node node, Predicate<Criterion> isAbout, long now) {
     return awaited.values().stream()
         .filter(
-            each -> isAbout.test(each.criterion) && isObserver(node, each, now) && isAlert(each))
+            each ->
+                isAbout.test(each.criterion)
+                    && isObserver(node, each, now)
+                    && reporter.isAlerting(each.finding))
         .map(each -> each.criterion)
         .findFirst();
-  }
-
-  private boolean isAlert(Awaited entry) {
-    return reporter.find(entry.finding).filter(it -> !it.isHint()).isPresent();
   }
 
   private boolean isObserver(Node node, Awaited entry, long now) {

@@ -237,6 +237,11 @@ public final class Reporter {
     return log.isOpen(findingKey);
   }
 
+  /** Whether a finding with this key is open, and is no hint. */
+  public boolean isAlerting(FindingKey findingKey) {
+    return find(findingKey).filter(each -> !each.isHint()).isPresent();
+  }
+
   /** Returns the open finding with this key. */
   public Optional<FindingReport> find(FindingKey findingKey) {
     return log.find(findingKey);

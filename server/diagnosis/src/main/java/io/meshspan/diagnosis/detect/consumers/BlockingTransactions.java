@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
+import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
@@ -22,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Reports {@code open-transaction} for the transactions of one cluster at which groups are stuck.
@@ -58,24 +60,19 @@ final class BlockingTransactions {
 
   /** A transaction is open while the stable offset of a partition that it blocks stays. */
   void onLogStatus(List<LogStatus> logs, long now) {
-    reporter.verify(
-        KindNames.OPEN_TRANSACTION,
-        open ->
-            Health.ofAll(
-                logs.stream()
-                    .filter(any -> open.mesh().equals(mesh))
-                    .flatMap(
-                        log ->
-                            open.criteria().stream()
-                                .filter(it -> it.name().equals(log.partition()))
-                                .map(
-                                    it -> {
-                                      if (log.stable() != it.number()) {
-                                        return Health.recovered(now);
-                                      }
-                                      return open.isHint() ? Health.UNKNOWN : Health.FAULTY;
-                                    }))),
-        now);
+    for (FindingReport open : reporter.open(KindNames.OPEN_TRANSACTION)) {
+      if (open.mesh().equals(mesh)) {
+        Stream<Health> parts = logs.stream().flatMap(log -> healthOf(open, log, now));
+        reporter.answer(open.findingKey(), Health.ofAll(parts), now);
+      }
+    }
+  }
+
+  private static Stream<Health> healthOf(FindingReport open, LogStatus log, long now) {
+    Health ifBlocked = open.isHint() ? Health.UNKNOWN : Health.FAULTY;
+    return open.criteria().stream()
+        .filter(it -> it.name().equals(log.partition()))
+        .map(it -> log.stable() == it.number() ? ifBlocked : Health.recovered(now));
   }
 
   /** Reports the transaction that holds up a stuck group, and returns whether there is one. */
@@ -92,9 +89,7 @@ final class BlockingTransactions {
         partitions.stream()
             .filter(PartitionProgress::isBlocked)
             .map(PartitionProgress::lag)
-            .map(
-                it ->
-                    new Criterion("", it.partition(), "" + it.log().orElseThrow().stable(), false))
+            .map(it -> Criterion.of("", it.partition(), it.log().orElseThrow().stable()))
             .toList();
     Detection detection =
         byId.values().stream()
@@ -105,7 +100,7 @@ final class BlockingTransactions {
             .min(
                 Comparator.comparingLong(
                     each -> each.transaction().at() - each.transaction().ageNanos()))
-            .map(each -> named(each, stuck, blocked, criteria))
+            .map(each -> named(each, stuck, blocked))
             .orElseGet(
                 () ->
                     new Detection(
@@ -114,15 +109,13 @@ final class BlockingTransactions {
                         stuck.since(),
                         stuck.lastSeen(),
                         Sentence.UNKNOWN_TRANSACTION.with(blocked),
-                        stuck.evidence(),
-                        criteria));
-    reporter.report(detection, CURRENT, now);
+                        stuck.evidence()));
+    reporter.report(detection.with(criteria), CURRENT, now);
     reporter.topology().dependsOn(stuck.findingKey(), Place.of(detection.findingKey()));
     return true;
   }
 
-  private Detection named(
-      Report report, Detection stuck, List<String> blocked, List<Criterion> criteria) {
+  private Detection named(Report report, Detection stuck, List<String> blocked) {
     OpenTransaction open = report.transaction();
     long left = open.timeoutNanos() - open.ageNanos();
     return new Detection(
@@ -135,8 +128,7 @@ final class BlockingTransactions {
             Duration.ofNanos(open.ageNanos()),
             blocked,
             left > 0 ? Sentence.TIMES_OUT_IN.with(Duration.ofNanos(left)) : ""),
-        List.of(report.ref()),
-        criteria);
+        List.of(report.ref()));
   }
 
   private FindingKey keyOf(Subject subject) {

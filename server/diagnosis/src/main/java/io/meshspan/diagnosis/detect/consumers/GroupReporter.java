@@ -108,8 +108,7 @@ record GroupReporter(
           .repeatedFailure(group, partitions, found.since())
           .ifPresent(each -> onFailure.accept(key, each));
     }
-    if (!key.kind().equals(KindNames.LOST_RECORDS)
-        && reporter.find(key).filter(each -> !each.isHint()).isPresent()) {
+    if (!key.kind().equals(KindNames.LOST_RECORDS) && reporter.isAlerting(key)) {
       Set<String> topics = partitions.stream().map(PartitionLag::topic).collect(Collectors.toSet());
       Set<String> names =
           partitions.stream().map(PartitionLag::partition).collect(Collectors.toSet());
@@ -133,7 +132,7 @@ record GroupReporter(
   }
 
   boolean alerts(String kind) {
-    return reporter.find(keyOf(kind)).filter(each -> !each.isHint()).isPresent();
+    return reporter.isAlerting(keyOf(kind));
   }
 
   /** Names the members that hold some partitions. */

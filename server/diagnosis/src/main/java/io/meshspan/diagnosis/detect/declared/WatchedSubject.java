@@ -175,7 +175,7 @@ final class WatchedSubject {
             .filter(each -> each.hasLasted(limits) || (isOpen && !kind.isPerNode()))
             .toList();
     if (lasting.isEmpty()) {
-      if (!hasBroken && reporter.find(key).filter(it -> !it.isHint()).isPresent()) {
+      if (!hasBroken && reporter.isAlerting(key)) {
         reporter.answer(key, Health.FAULTY, now); // an alert needs no new "for" after a gap
       }
       return Optional.empty();

@@ -255,7 +255,7 @@ public final class MessageRule implements Rule {
   private static Health delayOf(FindingReport open, Traffic link, long now) {
     open.criteria().stream()
         .filter(each -> each.name().equals(LATENCY))
-        .forEach(each -> link.slowAbove = Long.parseLong(each.value()));
+        .forEach(each -> link.slowAbove = each.number());
     if (link.slow.isEmpty() && link.slowAbove != Long.MAX_VALUE) {
       return Health.healthy(link.fastAt);
     }

@@ -128,7 +128,7 @@ public final class TcpStallRule implements Rule {
       if (peer != null && !overflowing.contains(peer) && provesCut(stall, listener.get(), now)) {
         cuts.computeIfAbsent(peer.mesh(), any -> new LinkedHashMap<>())
             .merge(NodePair.of(stall.node(), peer), stall, (a, b) -> a.age() < b.age() ? b : a);
-      } else if (reporter.find(key).filter(it -> !it.isHint()).isPresent()
+      } else if (reporter.isAlerting(key)
           || hasLasted(stall, peer == null ? stall.node() : peer, key)) {
         symptoms.computeIfAbsent(key, any -> new ArrayList<>()).add(stall);
       }

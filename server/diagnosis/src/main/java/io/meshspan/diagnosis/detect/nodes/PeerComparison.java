@@ -51,7 +51,7 @@ final class PeerComparison {
   private static long thresholdIn(FindingReport open, OperationTimings own) {
     return open.criteria().stream()
         .filter(each -> each.name().equals(own.operation.name))
-        .mapToLong(each -> Long.parseLong(each.value()))
+        .mapToLong(Criterion::number)
         .findAny()
         .orElse(own.slowAbove);
   }

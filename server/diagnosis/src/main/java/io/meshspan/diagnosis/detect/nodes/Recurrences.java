@@ -68,18 +68,8 @@ final class Recurrences {
     long least =
         reporter.find(key).filter(Recurrences::isSeries).map(Recurrences::uptimeOf).orElse(MINUTE);
     long uptime = Math.max(least, series.count() < MIN_LOOP ? 0 : ofLoop);
-    Criterion steady = new Criterion(key.subjects().get(0).text(), "uptime", "" + uptime, false);
-    reporter.report(
-        new Detection(
-            key,
-            over.confidence(),
-            over.since(),
-            over.lastSeen(),
-            over.statement(),
-            over.evidence(),
-            List.of(steady)),
-        2 * uptime,
-        now);
+    Criterion steady = Criterion.of(key.subjects().get(0).text(), "uptime", uptime);
+    reporter.report(over.with(List.of(steady)), 2 * uptime, now);
   }
 
   /** Resolves the finding about a node that is back, unless it is about a series. */
@@ -94,7 +84,7 @@ final class Recurrences {
   }
 
   private static long uptimeOf(FindingReport series) {
-    return Long.parseLong(series.criteria().get(0).value());
+    return series.criteria().get(0).number();
   }
 
   /** A series has ended once the node has been seen running for as long as its finding asks. */

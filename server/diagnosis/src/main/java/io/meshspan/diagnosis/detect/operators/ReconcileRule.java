@@ -244,8 +244,7 @@ public final class ReconcileRule implements Rule {
     List<SpanRef> evidence = new ArrayList<>(List.of(SpanRef.of(span, node.name())));
     span.links().stream().limit(1).forEach(link -> evidence.add(SpanRef.of(link.traceId())));
     long since = Times.bounded(end - age);
-    List<Criterion> criteria =
-        List.of(new Criterion("", nameOf(span), Long.toString(since), false));
+    List<Criterion> criteria = List.of(Criterion.of("", nameOf(span), since));
     return new Detection(
         keyOf(kind, span, node), confidence, since, end, statement, evidence, criteria);
   }
@@ -265,7 +264,7 @@ public final class ReconcileRule implements Rule {
             .map(Map.Entry::getKey)
             .findFirst();
     if (isNew && group.open.size() >= MAX_FINDINGS_OF_KIND) {
-      if (first.flatMap(reporter::find).filter(each -> !each.isHint()).isPresent()) {
+      if (first.filter(reporter::isAlerting).isPresent()) {
         reporter.countDropped(); // its incident has an alert
       } else {
         reporter.fold(detection, Math.max(FindingLog.HOLD, keepFor), now);
@@ -295,8 +294,7 @@ public final class ReconcileRule implements Rule {
   /** Neither another controller of the resource nor a late span ends a finding. */
   private boolean observe(String kind, Outcome outcome, Span span, Node node, long now) {
     long end = span.endEpochNanos();
-    Predicate<Criterion> isAbout =
-        it -> it.name().equals(nameOf(span)) && end > Long.parseLong(it.value());
+    Predicate<Criterion> isAbout = it -> it.name().equals(nameOf(span)) && end > it.number();
     return byKind.get(kind).add(node, isAbout, outcome, end, now);
   }
 

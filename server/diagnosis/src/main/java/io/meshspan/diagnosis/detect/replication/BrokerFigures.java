@@ -79,10 +79,7 @@ record BrokerFigures(Brokers brokers, Reporter reporter) {
   private boolean isLost(String name, ReceivedStatus status) {
     return (status != null && status.node().state().isMissing())
         || (brokers.fenced().containsKey(name)
-            && reporter
-                .find(brokers.findingKey(KindNames.FENCED_BROKER, name))
-                .filter(report -> !report.isHint())
-                .isPresent());
+            && reporter.isAlerting(brokers.findingKey(KindNames.FENCED_BROKER, name)));
   }
 
   private static Figure partitions(Name name, long count, Level level, String fault) {

@@ -120,7 +120,7 @@ public final class FillingDisks {
               status.end(),
               statement,
               List.of(status.ref()),
-              List.of(new Criterion(node.name(), path, "" + left.getAsLong(), false))),
+              List.of(Criterion.of(node.name(), path, left.getAsLong()))),
           KEEP_OPEN,
           now);
       // Replicated data fills the disks of several nodes at once.

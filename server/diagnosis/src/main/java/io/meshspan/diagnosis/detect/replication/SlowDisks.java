@@ -11,6 +11,7 @@ import static io.meshspan.model.names.EnumValues.REPLICATION_DISK_OPERATION_READ
 import io.meshspan.diagnosis.baseline.rhythm.Rhythm;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Criterion;
+import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
@@ -144,8 +145,8 @@ public final class SlowDisks {
     servers.forEach(
         (node, server) -> {
           if (node.findingKey(KindNames.SLOW_DISK).equals(accepted.findingKey())) {
-            long at =
-                node.activity().spanTime(now) + MINUTE; // a rhythm learns nothing during an alert
+            // A rhythm learns nothing during an alert.
+            long at = node.activity().spanTime(now) + MINUTE;
             server.disks.forEach(
                 (operation, disk) ->
                     acceptedOf(operation, node).add(at, at + disk.longest(), Rhythm.MAX_MEMORY));
@@ -274,8 +275,8 @@ public final class SlowDisks {
     if (alert.filter(open -> open.confidence() == Confidence.VERY_LIKELY).isPresent()) {
       disk.clearStalls();
     } else if (alert.isPresent() && next.slow().span().durationNanos() >= SlowOperations.STALL) {
-      reporter.answer(
-          alert.get().findingKey(), Health.FAULTY, now); // earlier ones may be forgotten
+      // Earlier stalls may be forgotten.
+      reporter.answer(alert.get().findingKey(), Health.FAULTY, now);
     }
   }
 
@@ -369,27 +370,13 @@ public final class SlowDisks {
         evidence.stream().mapToLong(each -> each.span().endEpochNanos()).max().orElseThrow();
     List<SpanRef> spans = evidence.stream().limit(3).map(ReceivedSpan::ref).toList();
     String usual = usualFlush(node).stream().mapToObj(Long::toString).findAny().orElse("");
-    List<Criterion> criteria =
-        Stream.concat(
-                Stream.of(Criterion.hold(keepFor)),
-                evidence.stream()
-                    .map(each -> each.span().name())
-                    .distinct()
-                    .map(
-                        name ->
-                            new Criterion(
-                                node.name(), name, usual, name.equals(SpanNames.RAFT_LOG_FLUSH))))
-            .toList();
+    List<Criterion> criteria = new ArrayList<>(List.of(Criterion.hold(keepFor)));
+    for (ReceivedSpan each : evidence) {
+      String name = each.span().name();
+      criteria.add(new Criterion(node.name(), name, usual, name.equals(SpanNames.RAFT_LOG_FLUSH)));
+    }
+    FindingKey key = node.findingKey(KindNames.SLOW_DISK);
     reporter.report(
-        new Detection(
-            node.findingKey(KindNames.SLOW_DISK),
-            confidence,
-            since,
-            until,
-            statement,
-            spans,
-            criteria),
-        keepFor,
-        now);
+        new Detection(key, confidence, since, until, statement, spans, criteria), keepFor, now);
   }
 }
