@@ -17,12 +17,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Answers for the open findings of one kind, by the latest span about each criterion. A criterion
+ * Answers for the open findings of some kinds, by the latest span about each criterion. A criterion
  * with a node takes the spans of that node, or of a replica that has replaced it.
  */
 public final class Observations {
   /** After this time without a span, an operation that need not recur counts as gone. */
   public static final long MAX_IDLE = 15 * MINUTE;
+
+  private static final String ANY_KIND = "";
 
   /** What a span shows. */
   public enum Outcome {
@@ -60,6 +62,10 @@ public final class Observations {
       at = now;
     }
 
+    boolean isOf(String kind) {
+      return kind.equals(ANY_KIND) || kind.equals(finding.kind());
+    }
+
     void set(Outcome next, long now) {
       isIntermittent |= outcome == Outcome.HEALTHY && next.compareTo(Outcome.SUSPECT) <= 0;
       outcome = next;
@@ -67,7 +73,7 @@ public final class Observations {
     }
   }
 
-  private final String kind;
+  private final List<String> kinds;
   private final Nodes nodes;
   private final Reporter reporter;
   private final Predicate<FindingReport> mayNotRecur;
@@ -75,8 +81,8 @@ public final class Observations {
 
   /** A finding whose operation {@code mayNotRecur} closes after {@link #MAX_IDLE}. */
   public Observations(
-      String kind, Nodes nodes, Reporter reporter, Predicate<FindingReport> mayNotRecur) {
-    this.kind = kind;
+      List<String> kinds, Nodes nodes, Reporter reporter, Predicate<FindingReport> mayNotRecur) {
+    this.kinds = kinds;
     this.nodes = nodes;
     this.reporter = reporter;
     this.mayNotRecur = mayNotRecur;
@@ -115,9 +121,15 @@ public final class Observations {
 
   /** Takes a span that ended at {@code end}. Returns whether it is about any criterion. */
   public boolean add(Node node, Predicate<Criterion> isAbout, Outcome outcome, long end, long now) {
+    return add(ANY_KIND, node, isAbout, outcome, end, now);
+  }
+
+  /** Takes a span for the findings of one kind. */
+  public boolean add(
+      String kind, Node node, Predicate<Criterion> isAbout, Outcome outcome, long end, long now) {
     boolean isAwaited = false;
     for (Awaited each : awaited.values()) {
-      if (isAbout.test(each.criterion) && isObserver(node, each, now)) {
+      if (each.isOf(kind) && isAbout.test(each.criterion) && isObserver(node, each, now)) {
         isAwaited = true;
         if (each.outcome != Outcome.RECOVERED || outcome.compareTo(Outcome.SUSPECT) <= 0) {
           each.set(outcome, now);
@@ -136,13 +148,11 @@ public final class Observations {
   }
 
   /** Returns a criterion of an open alert that this node's spans decide. */
-  public Optional<Criterion> ofAlert(Node node, Predicate<Criterion> isAbout, long now) {
+  public Optional<Criterion> ofAlert(
+      String kind, Node node, Predicate<Criterion> isAbout, long now) {
     return awaited.values().stream()
-        .filter(
-            each ->
-                isAbout.test(each.criterion)
-                    && isObserver(node, each, now)
-                    && reporter.isAlerting(each.finding))
+        .filter(each -> each.isOf(kind) && isAbout.test(each.criterion))
+        .filter(each -> isObserver(node, each, now) && reporter.isAlerting(each.finding))
         .map(each -> each.criterion)
         .findFirst();
   }
@@ -170,7 +180,7 @@ public final class Observations {
   /** Answers for each open finding. Call it in each evaluation. */
   public void verify(Function<FindingReport, List<Criterion>> criteriaOf, long now) {
     Map<Key, Awaited> current = new LinkedHashMap<>();
-    for (FindingReport open : reporter.open(kind)) {
+    for (FindingReport open : reporter.open(kinds::contains)) {
       List<Awaited> parts =
           criteriaOf.apply(open).stream()
               .map(it -> await(open.findingKey(), it, true, now))

@@ -63,7 +63,7 @@ public final class DeclaredFindings {
     this.expected = expected;
     observations =
         new Observations(
-            kind.name(),
+            List.of(kind.name()),
             nodes,
             reporter,
             open ->

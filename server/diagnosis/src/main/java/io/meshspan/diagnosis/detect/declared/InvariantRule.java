@@ -61,7 +61,7 @@ public final class InvariantRule implements SpanRule {
     this.nodes = nodes;
     this.onDropped = onDropped;
     this.reporter = reporter;
-    this.peaks = new Observations(kind.name(), nodes, reporter, any -> true);
+    this.peaks = new Observations(List.of(kind.name()), nodes, reporter, any -> true);
     this.groups = new BoundedMap<>(MAX_GROUPS, each -> each.usedAt, onDropped);
     this.violations = new ViolationReporter(kind, invariant, nodes, reporter, this::criteriaOf);
     this.comparison =

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -94,9 +95,10 @@ public final class ContractRule implements Rule {
   }
 
   public ContractRule(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
-    rejections = new Observations(REVERT, nodes, reporter, any -> false);
+    rejections = new Observations(List.of(REVERT), nodes, reporter, any -> false);
     gasLimits =
-        new Observations(KindNames.OUT_OF_GAS, nodes, reporter, it -> it.evidence().size() == 1);
+        new Observations(
+            List.of(KindNames.OUT_OF_GAS), nodes, reporter, it -> it.evidence().size() == 1);
     this.reporter = reporter;
     contracts = new BoundedMap<>(MAX_CONTRACTS, history -> history.usedAt, reporter::countDropped);
     this.functions =
@@ -145,22 +147,14 @@ public final class ContractRule implements Rule {
     boolean isSuccess = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_SUCCESS);
     if (call.isEstimate() || (call.isOfClient() && isSuccess)) {
       Key ofOne = new Key(call.mesh(), call.contract(), call.function());
-      add(
-          call,
-          sender,
-          node,
-          contracts.getOrAdd(ofOne, any -> new History(call.contract()), now),
-          now);
+      History history = contracts.getOrAdd(ofOne, any -> new History(call.contract()), now);
+      add(call, sender, node, history, now);
     }
     boolean isOutOfGas = call.outcome().equals(EnumValues.CONTRACT_CALL_OUTCOME_OUT_OF_GAS);
     if (!gasLimits.isEmpty() && !call.isEstimate() && (isSuccess || isOutOfGas)) {
       String name = criterionOf(call, sender, "").name();
-      gasLimits.add(
-          node,
-          it -> it.name().equals(name),
-          isSuccess ? Outcome.HEALTHY : Outcome.FAULTY,
-          call.end(),
-          now);
+      Outcome outcome = isSuccess ? Outcome.HEALTHY : Outcome.FAULTY;
+      gasLimits.add(node, it -> it.name().equals(name), outcome, call.end(), now);
     }
   }
 
@@ -179,26 +173,25 @@ public final class ContractRule implements Rule {
     return call.function() + " " + call.errorCode();
   }
 
-  /**
-   * Returns whether an open finding waits for such a call. A transaction stands for its estimate.
-   */
+  /** Returns whether an open finding waits for such a call. */
   private boolean observe(
-      ContractCalls.Call call,
-      Subject subject,
-      Node node,
-      History history,
-      Outcome outcome,
-      long now) {
-    if (rejections.isEmpty()) {
-      return false;
-    }
+      ContractCalls.Call call, Subject sender, Node node, History history, long now) {
+    Outcome ofSender = call.isReverted() ? Outcome.FAULTY : Outcome.RECOVERED;
+    // A few senders may succeed while most are rejected.
+    Outcome ofFunction = call.isReverted() ? Outcome.SUSPECT : Outcome.HEALTHY;
+    Subject function = new Subject.OfFunction(nameOf(call));
+    boolean isAwaited =
+        rejections.add(node, isAbout(call, sender, history), ofSender, call.end(), now);
+    isAwaited |=
+        rejections.add(node, isAbout(call, function, history), ofFunction, call.end(), now);
+    return isAwaited;
+  }
+
+  /** A transaction stands for its estimate. */
+  private static Predicate<Criterion> isAbout(
+      ContractCalls.Call call, Subject subject, History history) {
     String name = criterionOf(call, subject, history.contract).name();
-    return rejections.add(
-        node,
-        it -> it.name().equals(name) || it.name().equals(name + ESTIMATE),
-        outcome,
-        call.end(),
-        now);
+    return it -> it.name().equals(name) || it.name().equals(name + ESTIMATE);
   }
 
   private void add(ContractCalls.Call call, Subject sender, Node node, History history, long now) {
@@ -208,25 +201,7 @@ public final class ContractRule implements Rule {
       history.senders.remove(sender);
       return;
     }
-    boolean isAlerting =
-        observe(
-            call,
-            sender,
-            node,
-            history,
-            call.isReverted() ? Outcome.FAULTY : Outcome.RECOVERED,
-            now);
-    if (!rejections.isEmpty()) { // a few senders may succeed while most are rejected
-      Subject function = new Subject.OfFunction(nameOf(call));
-      isAlerting |=
-          observe(
-              call,
-              function,
-              node,
-              history,
-              call.isReverted() ? Outcome.SUSPECT : Outcome.HEALTHY,
-              now);
-    }
+    boolean isAlerting = !rejections.isEmpty() && observe(call, sender, node, history, now);
     if (!history.senders.containsKey(sender)
         && !reporter.admits(history.senders.size(), MAX_SENDERS)) {
       history.senders.values().removeIf(each -> each.reverts.isEmpty());

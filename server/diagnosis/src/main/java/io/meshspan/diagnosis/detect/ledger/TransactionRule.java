@@ -28,13 +28,10 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.node.MeshId;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds a client's transactions that get into no block, and says why. Each poll for a receipt names
@@ -61,7 +58,7 @@ public final class TransactionRule implements Rule {
   /** Clients poll as rarely as every 15 s, and may pause between transactions. */
   private static final long KEEP_FOR = MINUTE;
 
-  private final Map<String, Observations> byKind = new LinkedHashMap<>();
+  private final Observations observations;
   private final BoundedMap<Key, History> clients;
   private final BoundedMap<AccountKey, LatestCommit> commits;
 
@@ -121,8 +118,9 @@ public final class TransactionRule implements Rule {
   private record Cause(String kind, Confidence confidence, Statement statement) {}
 
   public TransactionRule(Nodes nodes, Reporter reporter, Runnable onActiveDropped) {
-    Stream.of(KindNames.LOW_FEE, KindNames.NONCE_GAP, KindNames.STUCK_TRANSACTION)
-        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> false)));
+    List<String> kinds =
+        List.of(KindNames.LOW_FEE, KindNames.NONCE_GAP, KindNames.STUCK_TRANSACTION);
+    observations = new Observations(kinds, nodes, reporter, any -> false);
     commits = new BoundedMap<>(MAX_ACCOUNTS, commit -> commit.at, reporter::countDropped);
     this.clients =
         new BoundedMap<Key, History>(MAX_CLIENTS, history -> history.usedAt, onActiveDropped)
@@ -137,7 +135,7 @@ public final class TransactionRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    byKind.values().forEach(each -> each.verify(now));
+    observations.verify(now);
   }
 
   /** A client that raises its fee after a rejection fires no alert. */
@@ -264,19 +262,17 @@ public final class TransactionRule implements Rule {
     historyOf(span, node, now).isBlocked = true;
     boolean isPoll = span.name().equals(SpanNames.LEDGER_RECEIPT_POLL);
     String nonce = Double.toString(isPoll ? blockingNonceOf(span) : Double.NaN);
-    byKind
-        .get(cause.kind())
-        .report(
-            new Detection(
-                node.findingKey(cause.kind()),
-                cause.confidence(),
-                since,
-                span.endEpochNanos(),
-                cause.statement(),
-                List.of(SpanRef.of(span, node.name())),
-                List.of(new Criterion(node.name(), accountOf(span), nonce, false))),
-            KEEP_FOR,
-            now);
+    observations.report(
+        new Detection(
+            node.findingKey(cause.kind()),
+            cause.confidence(),
+            since,
+            span.endEpochNanos(),
+            cause.statement(),
+            List.of(SpanRef.of(span, node.name())),
+            List.of(new Criterion(node.name(), accountOf(span), nonce, false))),
+        KEEP_FOR,
+        now);
   }
 
   /** A finding ends once its nonce of the account, or a later one, is in a block. */
@@ -284,11 +280,7 @@ public final class TransactionRule implements Rule {
       Span span, Node node, DoublePredicate isNonce, Outcome outcome, long now) {
     Predicate<Criterion> isAbout =
         it -> it.name().equals(accountOf(span)) && isNonce.test(Double.parseDouble(it.value()));
-    boolean isAwaited = false;
-    for (Observations each : byKind.values()) {
-      isAwaited |= each.add(node, isAbout, outcome, span.endEpochNanos(), now);
-    }
-    return isAwaited;
+    return observations.add(node, isAbout, outcome, span.endEpochNanos(), now);
   }
 
   private static String accountOf(Span span) {

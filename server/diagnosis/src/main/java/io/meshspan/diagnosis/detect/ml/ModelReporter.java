@@ -12,13 +12,12 @@ import io.meshspan.diagnosis.report.Observations.Outcome;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.node.Node;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Reports the faults of one model. Their subject is the node, so that they explain its requests.
  */
-record ModelReporter(Map<String, Observations> byKind, Node node, String model) {
+record ModelReporter(Observations observations, Node node, String model) {
   /** A longer pause between two calls begins a new episode. */
   static final long MAX_GAP = MINUTE;
 
@@ -27,12 +26,14 @@ record ModelReporter(Map<String, Observations> byKind, Node node, String model) 
 
   /** Says what a call shows about the open findings of a kind. */
   void observe(String kind, Outcome outcome, long now) {
-    byKind.get(kind).add(node, it -> it.name().equals(model), outcome, NEVER, now);
+    observations.add(kind, node, it -> it.name().equals(model), outcome, NEVER, now);
   }
 
   /** The baseline of this model's open alert, also if another process has raised it. */
   Optional<String> baselineOfAlert(String kind, long now) {
-    return byKind.get(kind).ofAlert(node, it -> it.name().equals(model), now).map(Criterion::value);
+    return observations
+        .ofAlert(kind, node, it -> it.name().equals(model), now)
+        .map(Criterion::value);
   }
 
   /** {@code baseline} is "" for a kind that has none. */
@@ -45,18 +46,16 @@ record ModelReporter(Map<String, Observations> byKind, Node node, String model) 
       String baseline,
       long now) {
     boolean isSustained = latest.start() - since >= hintFor;
-    byKind
-        .get(kind)
-        .report(
-            new Detection(
-                node.findingKey(kind),
-                isSustained ? Confidence.LIKELY : Confidence.POSSIBLE,
-                since,
-                latest.end(),
-                statement,
-                List.of(latest.span()),
-                List.of(new Criterion(node.name(), model, baseline, !baseline.isEmpty()))),
-            MAX_GAP,
-            now);
+    observations.report(
+        new Detection(
+            node.findingKey(kind),
+            isSustained ? Confidence.LIKELY : Confidence.POSSIBLE,
+            since,
+            latest.end(),
+            statement,
+            List.of(latest.span()),
+            List.of(new Criterion(node.name(), model, baseline, !baseline.isEmpty()))),
+        MAX_GAP,
+        now);
   }
 }

@@ -13,28 +13,27 @@ import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.List;
 
 /** Finds why a model's inferences are slow or fail: repeated loads, large inputs or contention. */
 public final class ModelRule implements Rule {
   private static final int MAX_MODELS = 5_000;
   private static final int MAX_NAME = 200;
 
-  private final Map<String, Observations> byKind = new LinkedHashMap<>();
+  private final Observations observations;
   private final BoundedMap<ModelKey, WatchedModel> models;
 
   /** Has the process, because a program that is started again must load its model again. */
   private record ModelKey(Node node, String process, String name) {}
 
   public ModelRule(Nodes nodes, Reporter reporter, Runnable onModelDropped) {
-    Stream.of(
+    List<String> kinds =
+        List.of(
             KindNames.RELOADED_MODEL,
             KindNames.OVERSIZED_INPUT,
             KindNames.LARGER_INPUTS,
-            KindNames.INFERENCE_CONTENTION)
-        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> false)));
+            KindNames.INFERENCE_CONTENTION);
+    observations = new Observations(kinds, nodes, reporter, any -> false);
     models = new BoundedMap<>(MAX_MODELS, WatchedModel::lastSeenAt, onModelDropped);
   }
 
@@ -48,7 +47,7 @@ public final class ModelRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    byKind.values().forEach(each -> each.verify(now));
+    observations.verify(now);
   }
 
   @Override
@@ -60,7 +59,7 @@ public final class ModelRule implements Rule {
     String name = Texts.shortened(Attributes.text(span, AttributeNames.ML_MODEL_NAME), MAX_NAME);
     return models.getOrAdd(
         new ModelKey(node, node.process().run(), name),
-        key -> new WatchedModel(byKind, node, name),
+        key -> new WatchedModel(observations, node, name),
         now);
   }
 }

@@ -5,7 +5,6 @@ import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.model.Span;
-import java.util.Map;
 
 /** One model in one process. */
 public final class WatchedModel {
@@ -17,7 +16,7 @@ public final class WatchedModel {
   private final Slowdown contention;
   private long lastSeenAt;
 
-  public WatchedModel(Map<String, Observations> findings, Node node, String name) {
+  public WatchedModel(Observations findings, Node node, String name) {
     ModelReporter reporter = new ModelReporter(findings, node, name);
     this.node = node;
     reloads = new Reloads(reporter);

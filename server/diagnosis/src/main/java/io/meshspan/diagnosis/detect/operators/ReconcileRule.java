@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Finds the resources that a controller does not bring to their desired state. The controller does
@@ -70,7 +69,7 @@ public final class ReconcileRule implements Rule {
 
   private final Reporter reporter;
   private final BoundedMap<GroupKey, Group> groups;
-  private final Map<String, Observations> byKind = new LinkedHashMap<>();
+  private final Observations observations;
 
   /** Resources that were given up, and are tried again. No backlog shows them meanwhile. */
   private final Set<String> retried = new HashSet<>();
@@ -88,12 +87,13 @@ public final class ReconcileRule implements Rule {
 
   public ReconcileRule(Nodes nodes, Reporter reporter) {
     // A resource may be deleted, and a loop ends by falling silent.
-    Stream.of(
+    List<String> kinds =
+        List.of(
             KindNames.STUCK_RECONCILE,
             KindNames.EXHAUSTED_RETRIES,
             KindNames.RECONCILE_LOOP,
-            KindNames.CONTESTED_RESOURCE)
-        .forEach(kind -> byKind.put(kind, new Observations(kind, nodes, reporter, any -> true)));
+            KindNames.CONTESTED_RESOURCE);
+    observations = new Observations(kinds, nodes, reporter, any -> true);
     this.reporter = reporter;
     this.groups =
         new BoundedMap<GroupKey, Group>(
@@ -109,8 +109,8 @@ public final class ReconcileRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-    byKind.values().forEach(each -> each.verify(now));
-    if (byKind.get(KindNames.EXHAUSTED_RETRIES).isEmpty()) {
+    observations.verify(now);
+    if (reporter.open(KindNames.EXHAUSTED_RETRIES).isEmpty()) {
       retried.clear();
     }
   }
@@ -129,12 +129,8 @@ public final class ReconcileRule implements Rule {
     long time = nanos(span, AttributeNames.MAPE_K_REPEAT_TIME);
     String rival = text(span, AttributeNames.MAPE_K_REPEAT_RIVAL);
     boolean isLoop = rival.isEmpty();
-    observe(
-        KindNames.RECONCILE_LOOP,
-        count > 1 && isLoop ? Outcome.FAULTY : Outcome.HEALTHY,
-        span,
-        node,
-        now);
+    Outcome ofLoop = count > 1 && isLoop ? Outcome.FAULTY : Outcome.HEALTHY;
+    observe(KindNames.RECONCILE_LOOP, ofLoop, span, node, now);
     observe(
         KindNames.CONTESTED_RESOURCE, isLoop ? Outcome.HEALTHY : Outcome.FAULTY, span, node, now);
     if (count < (isLoop ? MIN_LOOP : MIN_CONFLICTS) || time < MIN_SERIES_TIME) {
@@ -272,7 +268,7 @@ public final class ReconcileRule implements Rule {
       return;
     }
 
-    byKind.get(key.kind()).report(detection, Math.max(FindingLog.HOLD, keepFor), now);
+    observations.report(detection, Math.max(FindingLog.HOLD, keepFor), now);
     if (isNew) {
       // Resources that fail together have their controller in common.
       List<Place> controller =
@@ -295,7 +291,7 @@ public final class ReconcileRule implements Rule {
   private boolean observe(String kind, Outcome outcome, Span span, Node node, long now) {
     long end = span.endEpochNanos();
     Predicate<Criterion> isAbout = it -> it.name().equals(nameOf(span)) && end > it.number();
-    return byKind.get(kind).add(node, isAbout, outcome, end, now);
+    return observations.add(kind, node, isAbout, outcome, end, now);
   }
 
   /** A controller that works on other resources would also report the fault of this one. */
@@ -305,7 +301,7 @@ public final class ReconcileRule implements Rule {
             it.name().startsWith(controllerOf(span) + ": ")
                 && !it.name().equals(nameOf(span))
                 && !retried.contains(it.name());
-    byKind.values().forEach(each -> each.add(node, isOther, Outcome.UNREPORTED, NEVER, now));
+    observations.add(node, isOther, Outcome.UNREPORTED, NEVER, now);
   }
 
   private static String nameOf(Span span) {
