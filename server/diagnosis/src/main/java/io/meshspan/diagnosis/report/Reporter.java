@@ -133,6 +133,11 @@ public final class Reporter {
     open(kind).forEach(each -> answer(each.findingKey(), check.apply(each), now));
   }
 
+  /** For a kind with several detectors: answers only for the findings that cite this span. */
+  public void verify(String kind, String span, Function<FindingReport, Health> check, long now) {
+    verify(kind, open -> open.cites(span) ? check.apply(open) : Health.UNKNOWN, now);
+  }
+
   /** The open findings of a kind, oldest first. */
   public List<FindingReport> open(String kind) {
     return log.openOf(kind::equals);

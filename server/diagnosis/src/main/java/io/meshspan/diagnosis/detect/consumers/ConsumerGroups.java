@@ -178,14 +178,10 @@ public final class ConsumerGroups {
   }
 
   private boolean areLogsDeleted(FindingReport open) {
-    return Stream.ofNullable(clusters.get(open.mesh()))
-        .anyMatch(
-            cluster ->
-                open.criteria().stream()
-                    .allMatch(
-                        it ->
-                            isOverdue(
-                                open, cluster.logs.reportedAt(it.name()), WatchedGroup.KEEP)));
+    WatchedCluster cluster = clusters.get(open.mesh());
+    return cluster != null
+        && open.criteria().stream()
+            .allMatch(it -> isOverdue(open, cluster.logs.reportedAt(it.name()), WatchedGroup.KEEP));
   }
 
   /** Whether the cluster has long reported only other subjects, and no witness is missing. */

@@ -320,12 +320,10 @@ final class WatchedGroup {
             isUnusual ? Confidence.LIKELY : Confidence.POSSIBLE,
             at - waited,
             statement,
-            isUnusual
-                ? stuck.stream()
-                    .filter(it -> !progress.mayBeDropped(it))
-                    .map(PartitionProgress::lag)
-                    .toList()
-                : partitions);
+            stuck.stream()
+                .filter(it -> !isUnusual || !progress.mayBeDropped(it))
+                .map(PartitionProgress::lag)
+                .toList());
     boolean isBlocked = transactions.report(found, stuck, now);
     findings.report(
         found,

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Decides whether the sides of one alert of {@code unique} or {@code converges} agree again. */
@@ -173,12 +172,7 @@ final class Agreements {
     }
     boolean differ =
         readings.stream().map(Reading::value).filter(it -> !it.isEmpty()).distinct().count() > 1;
-    boolean isStuck =
-        present.stream()
-            .anyMatch(
-                it ->
-                    latest.containsKey(it.node())
-                        && latest.get(it.node()).value().equals(it.value()));
+    boolean isStuck = present.stream().anyMatch(it -> hasValue(it.node(), it.value()));
     boolean isComplete = !readings.isEmpty() && readings.size() == present.size();
     if (differ && (!mayChange || (isStuck && isComplete))) {
       return Health.FAULTY;
@@ -225,9 +219,11 @@ final class Agreements {
                 next ->
                     claims.stream()
                         .filter(it -> !it.value().equals(claim.value()))
-                        .map(it -> latest.get(it.node()))
-                        .filter(Objects::nonNull)
-                        .anyMatch(it -> it.value().equals(next.value())));
+                        .anyMatch(it -> hasValue(it.node(), next.value())));
+  }
+
+  private boolean hasValue(String node, String value) {
+    return latest.containsKey(node) && latest.get(node).value().equals(value);
   }
 
   /** {@code FAULTY} for a node that runs, and so may still be part of the violation. */

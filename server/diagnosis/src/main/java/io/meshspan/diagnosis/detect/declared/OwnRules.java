@@ -12,13 +12,12 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.store.model.Span;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +37,6 @@ public final class OwnRules implements Rule {
   private final Map<FindingKind, Running> byKind = new LinkedHashMap<>();
   private List<Subscription> subscriptions = List.of();
 
-  /** Kinds that are no longer declared, and may have open findings. */
-  private final Set<String> removed = new HashSet<>();
-
   /** The second function creates the rule for evidence that compares spans. */
   public OwnRules(
       Reporter reporter,
@@ -53,18 +49,9 @@ public final class OwnRules implements Rule {
 
   /** An unchanged kind keeps its episodes, and a changed one its open findings. */
   public void apply(List<FindingKind> kinds) {
-    byKind.keySet().forEach(old -> removed.add(old.name()));
-    kinds.forEach(kind -> removed.remove(kind.name()));
     byKind.keySet().retainAll(kinds);
     kinds.forEach(kind -> byKind.computeIfAbsent(kind, this::start));
     subscriptions = byKind.values().stream().flatMap(it -> it.subscriptions().stream()).toList();
-  }
-
-  @Override
-  public void restore(FindingReport open, long now) {
-    if (!reporter.kinds().byName().containsKey(open.kind())) {
-      removed.add(open.kind());
-    }
   }
 
   private Running start(FindingKind kind) {
@@ -106,8 +93,8 @@ public final class OwnRules implements Rule {
 
   @Override
   public void evaluate(long now) {
-    removed.removeIf(kind -> reporter.open(kind).isEmpty());
-    removed.forEach(kind -> reporter.verify(kind, any -> Health.GONE, now));
+    Predicate<String> isRemoved = kind -> !reporter.kinds().byName().containsKey(kind);
+    reporter.open(isRemoved).forEach(open -> reporter.answer(open.findingKey(), Health.GONE, now));
     byKind.values().forEach(each -> each.findings().evaluate(now));
   }
 

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Finds links whose ends report them as down, lossy or slow: {@code cut}, {@code drop}, {@code
@@ -165,13 +166,9 @@ public final class LinkStateRule implements Rule {
   public void evaluate(long now) {
     links.values().forEach(link -> evaluate(link.pair, link, now));
     for (String kind : List.of(KindNames.CUT, KindNames.DROP, KindNames.DELAY)) {
+      Function<NodePair, Health> check = pair -> healthOf(pair, kind, now);
       reporter.verify(
-          kind,
-          open ->
-              open.cites(SpanNames.MESH_LINK_CHANGE)
-                  ? nodes.healthOfLink(open, pair -> healthOf(pair, kind, now))
-                  : Health.UNKNOWN,
-          now);
+          kind, SpanNames.MESH_LINK_CHANGE, open -> nodes.healthOfLink(open, check), now);
     }
     links.values().removeIf(link -> link.pair.isRetired() || now - link.faultyAt > MINUTE);
   }
@@ -224,7 +221,6 @@ public final class LinkStateRule implements Rule {
                             > SAMPLED_REPORT));
     if (!link.reported.isEmpty()
         && link.faults.values().stream().noneMatch(end -> end.kind().equals(link.reported))) {
-
       link.reported = "";
     }
     if (link.faults.isEmpty()) {

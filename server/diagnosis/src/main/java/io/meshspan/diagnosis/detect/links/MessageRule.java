@@ -233,11 +233,10 @@ public final class MessageRule implements Rule {
   private void verify(String kind, BiFunction<FindingReport, Traffic, Health> check, long now) {
     reporter.verify(
         kind,
+        SPAN,
         open ->
-            open.cites(SPAN)
-                ? nodes.healthOfLink(
-                    open, pair -> check.apply(open, links.getOrAdd(pair, Traffic::new, now)))
-                : Health.UNKNOWN,
+            nodes.healthOfLink(
+                open, pair -> check.apply(open, links.getOrAdd(pair, Traffic::new, now))),
         now);
   }
 

@@ -100,7 +100,6 @@ public final class PauseReporter {
     List<Span> series = List.copyOf(recent.get(node));
     long total = series.stream().mapToLong(PauseReporter::lengthOf).sum();
     if (wasMissed || lengthOf(pause) >= minPause()) {
-
       long since = wasMissed ? absence.since : pause.startEpochNanos();
       recurrences.report(detection(node, since, paused, List.of(pause)), HOLD, now);
     } else if (series.size() > 1 && total >= Math.max(minPause(), WINDOW / 3)) {

@@ -93,7 +93,7 @@ public final class SlowMemberRule implements SpanRule {
   public void evaluate(long now) {
     slow.stream().filter(own -> own.streak > 0).forEach(own -> compare(own, now));
     slow.clear();
-    reporter.verify(kind.name(), open -> healthOf(open, now), now);
+    reporter.verify(kind.name(), evidence.span(), open -> healthOf(open, now), now);
     if (now - cleanedAt > MINUTE) {
       cleanedAt = now;
       forget(Node::isRetired);
@@ -101,10 +101,8 @@ public final class SlowMemberRule implements SpanRule {
   }
 
   private Health healthOf(FindingReport open, long now) {
-    return !open.cites(evidence.span())
-        ? Health.UNKNOWN
-        : nodes.healthOf(
-            open, node -> PeerComparison.healthOf(open, any -> byNode.get(node), now), now);
+    return nodes.healthOf(
+        open, node -> PeerComparison.healthOf(open, any -> byNode.get(node), now), now);
   }
 
   @Override

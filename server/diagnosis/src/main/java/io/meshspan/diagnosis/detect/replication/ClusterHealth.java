@@ -46,7 +46,8 @@ final class ClusterHealth {
   }
 
   /** A report of the broker's return ends the finding, unless the backend has missed it. */
-  Health ofFenced(String broker) {
+  Health ofFenced(FindingReport open) {
+    String broker = open.subjects().get(0).text();
     if (brokers.node(broker).filter(it -> it.state() == NodeState.DOWN).isPresent()) {
       return Health.FAULTY;
     } else if (brokers.fenced().containsKey(broker)) {

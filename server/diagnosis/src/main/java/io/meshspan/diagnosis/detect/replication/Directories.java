@@ -100,7 +100,6 @@ public final class Directories {
 
   private void reportFailure(ReceivedSpan failure, long now) {
     long since = failure.span().endEpochNanos();
-
     failed.accept(
         new Detection(
             failure.node().findingKey(KindNames.FAILED_DISK),

@@ -147,11 +147,10 @@ public final class FillingDisks {
       return Health.ofAll(disks.byPath.values().stream().map(it -> it.health(Long.MAX_VALUE)));
     }
     return Health.ofAll(
-        open.criteria().stream()
-            .map(
-                it ->
-                    disks.byPath.containsKey(it.name())
-                        ? disks.byPath.get(it.name()).health(it.number())
-                        : Health.GONE));
+        open.criteria().stream().map(it -> healthOf(disks.byPath.get(it.name()), it)));
+  }
+
+  private static Health healthOf(FreeSpace space, Criterion criterion) {
+    return space == null ? Health.GONE : space.health(criterion.number());
   }
 }

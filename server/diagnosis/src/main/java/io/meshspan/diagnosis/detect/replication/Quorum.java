@@ -10,7 +10,6 @@ import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
 import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
-import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -310,17 +309,8 @@ final class Quorum {
                     && nodes.healthOf(mesh, leader, any -> Health.UNKNOWN).equals(Health.GONE))));
   }
 
-  private void report(
-      FindingKey key,
-      Confidence confidence,
-      long since,
-      long until,
-      Statement statement,
-      List<SpanRef> evidence,
-      long now) {
-    List<Criterion> criteria = List.of(RaftGroups.criterionOf(id));
-    reporter.report(
-        new Detection(key, confidence, since, until, statement, evidence, criteria), now);
+  private void report(Detection detection, long now) {
+    reporter.report(detection.with(List.of(RaftGroups.criterionOf(id))), now);
   }
 
   /**
@@ -392,12 +382,13 @@ final class Quorum {
           && nanos >= MIN_TIME_WITHOUT_LEADER
           && current.stream().filter(each -> !each.isVoter() && hasLostLeader(each)).count() >= 2) {
         report(
-            findingKey,
-            Confidence.VERY_LIKELY,
-            since,
-            since + nanos,
-            Sentence.NO_LEADER_FOUND.with(name(), current.size()),
-            evidence,
+            new Detection(
+                findingKey,
+                Confidence.VERY_LIKELY,
+                since,
+                since + nanos,
+                Sentence.NO_LEADER_FOUND.with(name(), current.size()),
+                evidence),
             now);
       }
       return false;
@@ -409,14 +400,15 @@ final class Quorum {
       // While servers that are back elect a leader, the sentence stays.
       if (lacksMajority || !wasMajorityLost || !reporter.isOpen(findingKey)) {
         report(
-            findingKey,
-            Confidence.CERTAIN,
-            since,
-            since + nanos,
-            lacksMajority
-                ? Sentence.NO_MAJORITY.with(name(), gone.size(), voters.size(), gone)
-                : Sentence.NO_LEADER_AMONG.with(name(), length, searching),
-            evidence,
+            new Detection(
+                findingKey,
+                Confidence.CERTAIN,
+                since,
+                since + nanos,
+                lacksMajority
+                    ? Sentence.NO_MAJORITY.with(name(), gone.size(), voters.size(), gone)
+                    : Sentence.NO_LEADER_AMONG.with(name(), length, searching),
+                evidence),
             now);
         wasMajorityLost = lacksMajority;
       }
@@ -448,15 +440,16 @@ final class Quorum {
     Statement lost = Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since));
     List<Node> others = led.stream().map(ReceivedSpan::node).toList();
     report(
-        node.findingKey(KindNames.LOST_LEADER),
-        Confidence.CERTAIN,
-        since,
-        until,
-        new QuorumFigures(nodes, led, this::votersIn)
-            .leader()
-            .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
-            .orElse(lost),
-        List.of(member.firstWithoutLeader.ref()),
+        new Detection(
+            node.findingKey(KindNames.LOST_LEADER),
+            Confidence.CERTAIN,
+            since,
+            until,
+            new QuorumFigures(nodes, led, this::votersIn)
+                .leader()
+                .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
+                .orElse(lost),
+            List.of(member.firstWithoutLeader.ref())),
         now);
   }
 
@@ -470,7 +463,6 @@ final class Quorum {
             .filter(status -> status.at() - status.node().steadyAt() >= noLeaderFor())
             .findFirst();
     if (stalled.isEmpty()) {
-
       return;
     }
     ReceivedSpan leader = stalled.get();
@@ -478,7 +470,9 @@ final class Quorum {
     long end = leader.span().endEpochNanos();
     Statement statement = Sentence.STALLED_LOG.with(leader.node(), Duration.ofNanos(waited));
     report(
-        findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref()), now);
+        new Detection(
+            findingKey, Confidence.CERTAIN, end - waited, end, statement, List.of(leader.ref())),
+        now);
   }
 
   private long noLeaderFor() {

@@ -130,7 +130,6 @@ public final class Quorums {
         .removeIf(
             group ->
                 !group.retainMembers(it -> lastStatusAt.get(it.node()) - it.at() > LEFT_AFTER));
-
     Set<Node> reported = new HashSet<>();
     groups.values().forEach(group -> group.evaluate(reported, now));
     bursts.values().removeIf(burst -> now - burst.first().at() > BURST_WINDOW);

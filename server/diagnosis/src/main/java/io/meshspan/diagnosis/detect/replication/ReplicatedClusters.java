@@ -18,22 +18,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The clusters that send spans of the family {@code replication}, one for each mesh. */
 public final class ReplicatedClusters {
   private static final Map<String, BiFunction<ClusterHealth, FindingReport, Health>> CHECKS =
-      new TreeMap<>(
-          Map.of(
-              KindNames.FENCED_BROKER,
-                  (cluster, open) -> cluster.ofFenced(open.subjects().get(0).text()),
-              KindNames.OFFLINE_PARTITIONS, (cluster, open) -> cluster.ofOffline(),
-              KindNames.STALLED_PARTITIONS,
-                  (cluster, open) -> cluster.ofLag(open, STALLED, BELOW_MINIMUM),
-              KindNames.OUT_OF_SYNC, (cluster, open) -> cluster.ofLag(open, UNDER_REPLICATED),
-              KindNames.FLAPPING_IN_SYNC, ClusterHealth::ofFlaps));
+      Map.of(
+          KindNames.FENCED_BROKER, ClusterHealth::ofFenced,
+          KindNames.OFFLINE_PARTITIONS, (cluster, open) -> cluster.ofOffline(),
+          KindNames.STALLED_PARTITIONS,
+              (cluster, open) -> cluster.ofLag(open, STALLED, BELOW_MINIMUM),
+          KindNames.OUT_OF_SYNC, (cluster, open) -> cluster.ofLag(open, UNDER_REPLICATED),
+          KindNames.FLAPPING_IN_SYNC, ClusterHealth::ofFlaps);
 
   private final Nodes nodes;
   private final Quorums quorums;
@@ -67,21 +64,15 @@ public final class ReplicatedClusters {
     Set<Node> withoutLeader = quorums.nodesWithoutLeader();
     byMesh.values().removeIf(cluster -> !cluster.evaluate(withoutLeader, now));
     Map<MeshId, ClusterHealth> health = new HashMap<>();
-    CHECKS.forEach(
-        (kind, check) ->
-            reporter.verify(
-                kind,
-                open ->
-                    byMesh.containsKey(open.mesh())
-                        ? check.apply(
-                            health.computeIfAbsent(
-                                open.mesh(),
-                                mesh ->
-                                    new ClusterHealth(
-                                        byMesh.get(mesh).brokers, withoutLeader, now)),
-                            open)
-                        : Health.UNKNOWN,
-                now));
+    for (FindingReport open : reporter.open(CHECKS::containsKey)) {
+      if (byMesh.containsKey(open.mesh())) {
+        ClusterHealth cluster =
+            health.computeIfAbsent(
+                open.mesh(),
+                mesh -> new ClusterHealth(byMesh.get(mesh).brokers, withoutLeader, now));
+        reporter.answer(open.findingKey(), CHECKS.get(open.kind()).apply(cluster, open), now);
+      }
+    }
   }
 
   Stream<ClusterReading> readings(long now) {

@@ -78,7 +78,6 @@ public final class WatcherRule implements Rule {
 
   @Override
   public void evaluate(long now) {
-
     statuses.removeIf(each -> hasExpired(each, now));
     statuses.all().filter(it -> !it.isReading(now)).forEach(it -> onUnread(it, now));
     lost.forgetUnseen();

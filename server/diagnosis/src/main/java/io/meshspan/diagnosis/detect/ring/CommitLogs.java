@@ -49,7 +49,6 @@ final class CommitLogs {
   private final Map<Node, RingNode> lastStalls = new HashMap<>();
 
   CommitLogs(Reporter reporter) {
-
     this.reporter = reporter;
   }
 

@@ -14,7 +14,6 @@ import io.meshspan.store.node.MeshId;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /** Passes the spans of one ring to its detectors. */
 public final class RingFaults {
@@ -98,8 +97,11 @@ public final class RingFaults {
   /** Other rules report some of these kinds too, from other spans. */
   private void verify(
       String kind, String span, BiFunction<FindingReport, Long, Health> check, long now) {
-    Predicate<FindingReport> isOwn = open -> open.mesh().equals(ring.mesh) && open.cites(span);
-    reporter.verify(kind, open -> isOwn.test(open) ? check.apply(open, now) : Health.UNKNOWN, now);
+    reporter.verify(
+        kind,
+        span,
+        open -> open.mesh().equals(ring.mesh) ? check.apply(open, now) : Health.UNKNOWN,
+        now);
   }
 
   /** Asks the finding's node, while that is serving. */

@@ -20,12 +20,10 @@ final class Schemas {
   private static final long CHANGING = 2 * SECOND;
 
   private final Ring ring;
-
   private final SustainedFindings findings;
 
   Schemas(Ring ring, Reporter reporter) {
     this.ring = ring;
-
     findings = new SustainedFindings(reporter);
   }
 

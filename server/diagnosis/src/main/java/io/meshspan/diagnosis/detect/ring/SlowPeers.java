@@ -85,7 +85,6 @@ final class SlowPeers {
   void evaluate(long now) {
     updated.forEach((peer, datacenter) -> evaluate(peer, datacenter, now));
     updated.clear();
-
     if (Math.abs(now - expiredAt) >= WINDOW / 2) {
       expiredAt = now;
       byPeer.values().removeIf(each -> each.expire(now));

@@ -142,7 +142,6 @@ final class Lifecycle {
       return NodeState.DOWN;
     }
     long lastSeenAt = node.activity().lastSeenAt();
-
     boolean isScaledDown =
         now - lastSeenAt > REPLICA_TIMEOUT && !isLongLived() && hasSendingPeer(now);
     return !node.isMember() && (isReplaced() || isScaledDown) ? NodeState.LEFT : state;

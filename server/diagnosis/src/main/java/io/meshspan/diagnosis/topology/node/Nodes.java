@@ -162,7 +162,6 @@ public final class Nodes {
     run.add(span, now);
     node.sentBy(sender.identity);
     node.add(span, true, now);
-
     if (isTyped) {
       onTyped(span, run, now);
     }

@@ -9,7 +9,7 @@ import io.meshspan.store.model.TraceId;
 /** A node's sampling rate, from the thresholds in its spans: {@code ot=th:c} keeps a quarter. */
 public final class Sampling {
   /** A threshold that is not seen for this long is no longer in force. */
-  private static final long HOLD = 60 * SECOND;
+  private static final long EXPIRY = 60 * SECOND;
 
   /** The highest recent threshold. A tail sampler keeps unusual traces with a lower one. */
   private long threshold;
@@ -25,7 +25,7 @@ public final class Sampling {
       lastThreshold = SamplingThreshold.of(traceState);
       lastState = traceState;
     }
-    if (lastThreshold >= threshold || now - seenAt > HOLD) {
+    if (lastThreshold >= threshold || now - seenAt > EXPIRY) {
       threshold = lastThreshold;
       seenAt = now;
     }
