@@ -472,4 +472,20 @@ final class NoDataTest {
         .singleElement()
         .matches(each -> each.report().sentence().endsWith("store them: No space left on device"));
   }
+
+  @Test
+  void aDeadReplicaIsNotReplacedByAPeerThatIsForgottenOrRestartsAfterTheBackend() {
+    runServer("cache c0", 0, 50);
+    runServer("cache c1", 0, 900);
+    runServer("cache c2", 0, 300);
+    scene.span("cache c2", "mesh.node_stop", 300).add();
+    runServer("cache c3", 305, 900);
+    runServer("cache c4", 600, 900);
+    LiveBackend forgetting = backend().runUntil(150).forget("cache c1");
+    LiveBackend restarted = backend().runUntil(150).restartAt(160, data);
+
+    assertThat(forgetting.runUntil(290).states()).containsExactly("silent cache c0 open");
+    assertThat(restarted.runUntil(590).states()).containsExactly("silent cache c0 open");
+    assertThat(restarted.runUntil(700).states()).containsExactly("silent cache c0 ended");
+  }
 }

@@ -113,6 +113,12 @@ final class NodeIndex {
     return Stream.ofNullable(meshes.get(mesh)).flatMap(each -> each.nodesOf(service));
   }
 
+  /** If it still runs, its next span must not look like that of a replacement for another. */
+  void forget(Node node) {
+    node.service().onForgotten(node);
+    remove(node);
+  }
+
   void remove(Node node) {
     byKey.remove(node.key());
     unlist(node);

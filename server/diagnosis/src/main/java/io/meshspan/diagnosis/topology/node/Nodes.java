@@ -426,7 +426,7 @@ public final class Nodes {
 
   /** Stops tracking a node, or a silent service, until it sends another span. */
   public void forget(MeshId mesh, String name) {
-    directory.named(mesh, name).ifPresent(directory::remove);
+    directory.named(mesh, name).ifPresent(directory::forget);
     expected.forget(mesh, name);
   }
 

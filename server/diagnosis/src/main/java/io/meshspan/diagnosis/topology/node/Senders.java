@@ -137,7 +137,10 @@ public final class Senders {
           ? silence > Lifecycle.REPLICA_RETENTION
           : !service.hasOutage() && silence > TrafficBaseline.MEMORY;
     }
-    sender.hasSuccessor = !sender.key.isNamed() && service.joinedAt > sender.lastSeenAt;
+    sender.hasSuccessor =
+        !sender.key.isNamed()
+            && service.joinedAt > sender.lastSeenAt
+            && (sender.state != Sender.State.MISSING || service.isComplete());
     if (sender.hasSuccessor || !isMissedByItself(sender) || silence > timeoutOf(sender)) {
       return true;
     }
@@ -261,7 +264,7 @@ public final class Senders {
       for (Sender each :
           service.senders.values().stream().filter(it -> isChosen.test(service, it)).toList()) {
         service.senders.remove(each.key);
-        Optional.ofNullable(directory.get(each.key)).ifPresent(directory::remove);
+        Optional.ofNullable(directory.get(each.key)).ifPresent(directory::forget);
         isKnown = true;
       }
     }

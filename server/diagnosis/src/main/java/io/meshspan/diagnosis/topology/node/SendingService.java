@@ -51,6 +51,7 @@ public final class SendingService {
   boolean sharesSilence;
 
   private boolean isRestored;
+  private long restoredSize;
   private boolean hasOutage;
 
   SendingService(MeshId mesh, String name) {
@@ -111,6 +112,15 @@ public final class SendingService {
     isRestored = false;
     sharesSilence = false;
     hasOutage = false;
+  }
+
+  /** Whether it has as many replicas as before the backend's restart. A peer replaces itself. */
+  boolean isComplete() {
+    return restoredSize
+        <= senders.values().stream()
+            .filter(
+                it -> it.node != null && it.state == Sender.State.UP && it.lastSeenAt >= joinedAt)
+            .count();
   }
 
   /** Whether nothing has arrived since the backend restarted. */
@@ -272,6 +282,7 @@ public final class SendingService {
     for (JsonNode each : json.path("senders")) {
       Sender sender = Sender.read(each, mesh, now);
       service.senders.put(sender.key, sender);
+      service.restoredSize += sender.state == Sender.State.LEFT ? 0 : 1;
     }
     return service;
   }

@@ -7,7 +7,9 @@ import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
+import io.meshspan.store.node.NodeKey;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -31,6 +33,7 @@ public final class ServiceNodes {
   private final Set<Node> nodes = new LinkedHashSet<>();
   private final Set<ServiceNodes> callers = new LinkedHashSet<>();
   private final UnansweredCalls unanswered = new UnansweredCalls();
+  private final Set<NodeKey> forgotten = new HashSet<>();
   private long requests;
   private boolean showsWork;
   private long servedAt = NEVER;
@@ -55,6 +58,10 @@ public final class ServiceNodes {
   /** The end of the request or message that arrived last, by the clock of its span. */
   public long servedAt() {
     return servedAt;
+  }
+
+  void onForgotten(Node node) {
+    forgotten.add(node.key());
   }
 
   public void onSpan(Span span) {
@@ -89,7 +96,7 @@ public final class ServiceNodes {
   void add(Node node, long now) {
     nodes.add(node);
     if (now - firstSeenAt > Lifecycle.STARTUP) {
-      joinedAt = now;
+      joinedAt = forgotten.remove(node.key()) ? joinedAt : now;
     }
   }
 
