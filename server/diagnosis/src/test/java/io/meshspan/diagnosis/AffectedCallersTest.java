@@ -140,8 +140,8 @@ final class AffectedCallersTest {
   void anOperationThatIsNoLongerCalledEndsItsIncidentIfTheServiceGoesOn(boolean goesOn) {
     serve("GET /export", 0, START, 1, false);
     serve("GET /export", START, END, 1, true);
-    serve("GET /items", 0, goesOn ? END + 50 : END, 5, false);
-    scene.span("other", "tick", END + 50).add();
+    serve("GET /items", 0, goesOn ? END + 920 : END, 5, false);
+    scene.span("other", "tick", END + 920).add();
 
     assertThat(scene.findings())
         .filteredOn(each -> each.report().kind().equals("failing-requests"))

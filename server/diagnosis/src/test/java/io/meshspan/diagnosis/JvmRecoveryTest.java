@@ -410,4 +410,16 @@ final class JvmRecoveryTest {
     assertThat(phases(backend.runUntil(400))).containsExactly("FIRING");
     assertThat(phases(backend.runUntil(520))).containsExactly("RESOLVED");
   }
+
+  @Test
+  void aHungReplicaThatFallsSilentIsNotReplacedByANewerPeer() {
+    jvms = Jvms.ofReplicas();
+    jvms.run("store-1", 0, 400);
+    jvms.run("store-2", 0, END);
+    jvms.run("store-3", 300, END);
+    add(Fault.DEADLOCK, "store-1", 200, 400);
+
+    assertThat(new LiveBackend(jvms.scene.spans()).runUntil(650).states())
+        .contains("deadlock store 1 open, no data");
+  }
 }

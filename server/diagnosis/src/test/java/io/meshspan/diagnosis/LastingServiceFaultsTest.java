@@ -122,7 +122,7 @@ final class LastingServiceFaultsTest {
 
   @Test
   void aRouteThatIsNoLongerCalledClosesWithoutData() {
-    for (double at = 0; at < 400; at += 0.5) {
+    for (double at = 0; at < 1_200; at += 0.5) {
       request("web", "GET /b", at).add();
       if (at < 250) {
         Scene.Draft request = request("web", "GET /a", at);
@@ -130,7 +130,7 @@ final class LastingServiceFaultsTest {
       }
     }
 
-    assertThat(phases(new LiveBackend(scene.spans()).runUntil(400), "failing-requests"))
+    assertThat(phases(new LiveBackend(scene.spans()).runUntil(1_200), "failing-requests"))
         .containsExactly(Phase.CLOSED_WITHOUT_DATA);
   }
 
@@ -249,5 +249,52 @@ final class LastingServiceFaultsTest {
         .attributes(span.attributes())
         .resource(span.resource())
         .build();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET /a", "GET /b"})
+  void aSlowdownRightAfterAnAcceptanceAlerts(String route) {
+    for (double at = 0; at < 400; at += 0.25) {
+      for (String each : List.of("GET /a", "GET /b")) {
+        double accepted = each.equals("GET /a") && at > 150 ? 0.2 : 0.02;
+        request("web", each, at)
+            .lasting(accepted * (each.equals(route) && at > 255 ? 10 : 1))
+            .add();
+      }
+    }
+    LiveBackend backend = new LiveBackend(scene.spans()).runUntil(250);
+
+    acceptRoot(backend);
+
+    assertThat(phases(backend.runUntil(300), "slow-service"))
+        .containsExactly(Phase.ACCEPTED, Phase.FIRING);
+  }
+
+  @Test
+  void aSlowRouteThatIsCalledInBurstsIsOneFinding() {
+    for (double at = 0; at < 1_200; at += 0.5) {
+      request("web", "GET /b", at).add();
+      if (at % 120 < 30) {
+        request("web", "GET /a", at).lasting(at > 300 ? 2 : 0.02).add();
+      }
+    }
+
+    assertThat(phases(new LiveBackend(scene.spans()).runUntil(1_200), "slow-service")).hasSize(1);
+  }
+
+  @Test
+  void aFailingReplicaThatOnlyGetsNoRequestsHasNotRecovered() {
+    for (double at = 0; at < 800; at += 0.5) {
+      request("web a", "GET /a", at).add();
+      request("web b", "GET /a", at).add();
+      scene.span("web c", "runtime.status", at).with("runtime.status.period", 5).add();
+      if (at < 400 || at > 700) {
+        Scene.Draft request = request("web c", "GET /a", at);
+        (at > 200 ? request.failing("broken") : request).add();
+      }
+    }
+
+    assertThat(phases(new LiveBackend(scene.spans()).runUntil(800), "failing-requests"))
+        .containsExactly(Phase.FIRING);
   }
 }

@@ -310,4 +310,14 @@ final class StoppedJobsTest {
 
     assertThat(jvms.only("stopped-job store").report().isHint()).isTrue();
   }
+
+  @Test
+  void anAlertIsUnverifiedOnceOnlyAVersionWithoutItsJobRuns() {
+    jvms.run("store-1", 0, 400);
+    runs("store-1", 2, 10, 200);
+    jvms.stop("store-1", 400);
+    jvms.run("store-1", 405, 900, "service.version", "2");
+
+    assertThat(backend().runUntil(890).states()).containsExactly("stopped-job store open, no data");
+  }
 }

@@ -114,6 +114,16 @@ public final class DurationBaseline {
     high = quantile(isOfLink && total < FEW_VALUES ? 0.75 : 0.9);
   }
 
+  /** Takes these durations as the normal ones, at once. Without any, nothing changes. */
+  public void replaceWith(long[] durations, long now) {
+    if (durations.length > 0) {
+      reset();
+      Arrays.stream(durations).forEach(each -> add(bucketOf(each), MIN_VALUES));
+      createdAt = now - YOUNG;
+      updateHigh();
+    }
+  }
+
   public void reset() {
     counts = EMPTY;
     total = 0;

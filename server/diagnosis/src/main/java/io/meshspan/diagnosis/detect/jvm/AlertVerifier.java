@@ -147,14 +147,21 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
         is(alert, KindNames.FAILED_START)
             ? symptom.lastAt() - 2 * SECOND
             : Math.max(alert.since(), symptom.lastAt() - SLOW_PERIOD);
-    return !own.isEmpty() || isOfMember(alert, symptom)
+    // A replica that is only silent may come back with its fault.
+    boolean mayReturn =
+        !is(alert, KindNames.FAILED_START)
+            && nodes
+                .named(alert.mesh(), symptom.node())
+                .filter(it -> it.state() != NodeState.LEFT)
+                .isPresent();
+    return !own.isEmpty() || mayReturn || isOfMember(alert, symptom)
         ? own
         : running.stream().filter(it -> it.firstStartedAt() > from).toList();
   }
 
   private boolean isOfMember(FindingReport alert, Symptom symptom) {
-    return alert.subjects().get(0) instanceof Subject.OfNode node
-            && node.name().equals(symptom.node())
+    return (alert.subjects().get(0) instanceof Subject.OfNode node
+            && node.name().equals(symptom.node()))
         ? node.isMember()
         : nodes.hasMembers(alert.mesh(), symptom.service());
   }

@@ -71,6 +71,10 @@ public final class ProcessRun {
     return node.isUp() && (node.runs().overlapsAny(this) || !node.runs().hasSuccessor(this));
   }
 
+  public ProcessIdentity identity() {
+    return process;
+  }
+
   /** Whether its node has a configured ID, and has had no other process. */
   public boolean isOnlyRunOfNamedNode() {
     return node.isNamed()

@@ -91,6 +91,19 @@ public final class Signal {
         : operation().map(each -> measure == Measure.OWN_TIME ? each.ownTime : each.totalTime);
   }
 
+  /** Whether its bad requests exceed a baseline of durations, and none of them has failed. */
+  boolean isOfDurations() {
+    return measure == Measure.OWN_TIME
+        || measure == Measure.CALL_TIME
+        || measure == Measure.QUEUE_WAIT
+        || (measure == Measure.DEGRADATION && examples().stream().allMatch(it -> it.value() > 0));
+  }
+
+  /** Whether it is a replica's, and that has stopped. One that only gets no requests has not. */
+  boolean hasLeft(long now) {
+    return process().filter(each -> !each.node().isSending(now)).isPresent();
+  }
+
   /** Whether its requests still arrive. Otherwise its change is only a memory. */
   public boolean isCurrent(long now) {
     return now - observedAt < Math.min(5 * MINUTE, MINUTE / 2 + 3 * changePoint().meanGap());

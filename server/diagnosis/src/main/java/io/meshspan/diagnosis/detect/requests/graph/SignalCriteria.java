@@ -195,14 +195,16 @@ public final class SignalCriteria {
           ? Health.FAULTY
           : Health.UNKNOWN;
     }
+    boolean isDrained = signal.process().isPresent() && !signal.hasLeft(now);
     boolean isCovered =
-        proof.stream()
-            .anyMatch(
-                each ->
-                    !each.detector.isChanged()
-                        && each.recoveredAt > signal.lastBad
-                        && each.observedAt
-                            > Math.max(signal.observedAt, signal.lastBad) + DELIVERY);
+        !isDrained
+            && proof.stream()
+                .anyMatch(
+                    each ->
+                        !each.detector.isChanged()
+                            && each.recoveredAt > signal.lastBad
+                            && each.observedAt
+                                > Math.max(signal.observedAt, signal.lastBad) + DELIVERY);
     if (isCovered || (!isChanged && signal.recoveredAt != NEVER)) {
       return Health.recovered(now);
     }

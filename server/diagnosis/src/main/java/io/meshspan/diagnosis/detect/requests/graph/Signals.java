@@ -7,7 +7,6 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.baseline.changepoint.ChangeDetector;
 import io.meshspan.diagnosis.baseline.changepoint.ChangeDetector.AlertStage;
 import io.meshspan.diagnosis.baseline.changepoint.ChangePolicy;
-import io.meshspan.diagnosis.baseline.changepoint.DurationBaseline;
 import io.meshspan.diagnosis.baseline.changepoint.Observation;
 import io.meshspan.diagnosis.support.Consumption;
 import io.meshspan.diagnosis.support.SpanKeys;
@@ -42,7 +41,7 @@ public final class Signals {
   /** An operation is no longer called after this time, which covers common timeouts. */
   private static final long MIN_QUIET = 30 * SECOND;
 
-  /** A consumer without messages may be stuck, so it gets this long. */
+  /** A consumer without messages may be stuck, and an alerting route may be called in bursts. */
   private static final long MAX_QUIET = 15 * MINUTE;
 
   /** Chance makes one gap in 20,000 this many times as long as the mean. */
@@ -152,14 +151,20 @@ public final class Signals {
   /** Makes the present level of a signal its baseline, and of others that show the same fault. */
   public void accept(Signal accepted, long now) {
     List<Signal> others =
-        suspicious().filter(each -> !each.isAlerting && showsSameFault(each, accepted)).toList();
+        active.stream()
+            .filter(each -> !each.isAlerting && showsSameFault(each, accepted))
+            .filter(each -> each.detector.isSuspicious() || each.isOfDurations())
+            .toList();
     for (Signal each : Stream.concat(Stream.of(accepted), others.stream()).toList()) {
       each.detector.accept();
-      each.newNormalAt = now;
       each.recoveredAt = NEVER;
-      if (each.measure != Measure.DEGRADATION && each.durations().isPresent()) {
-        each.durations().ifPresent(DurationBaseline::reset);
+      if (each.isOfDurations()) {
+        // Learning them again would also take in a further slowdown, or another operation's.
+        long[] slow = each.examples().stream().mapToLong(BadRequest::value).toArray();
+        each.durations().ifPresent(baseline -> baseline.replaceWith(slow, now));
         each.detector.resetHistory(0, 0);
+      } else {
+        each.newNormalAt = now;
       }
     }
   }
@@ -193,7 +198,7 @@ public final class Signals {
           && isNoLongerCalled(signal, lastHarm.getOrDefault(signal.service, now), now)) {
         state = signal.detector.abandon();
         // Other replicas serve the requests of one that has left.
-        signal.recoveredAt = signal.process().isPresent() ? now : NEVER;
+        signal.recoveredAt = signal.hasLeft(now) ? now : NEVER;
       }
       signal.isAlerting &= signal.detector.isChanged();
       signal.isResumed &= signal.isAlerting;
@@ -230,6 +235,7 @@ public final class Signals {
     signal.servedAt = servedAt;
     boolean mayStillCome =
         signal.measure == Measure.QUEUE_WAIT
+            || (signal.isAlerting && !signal.hasLeft(now))
             || signal.examples().stream()
                 .anyMatch(
                     each ->

@@ -239,7 +239,7 @@ public final class JobRule implements Rule {
     long steadyAt = Long.MAX_VALUE;
     long seenAt = NEVER;
     for (Node node : replicas) {
-      if (isAlerting || job.isOfVersionOf(node)) {
+      if (job.isOfVersionOf(node)) {
         steadyAt = Math.min(steadyAt, Math.max(node.steadyAt(), node.activity().firstSeenAt()));
         seenAt = Math.max(seenAt, node.activity().lastSeenAt());
         followMove(job, node);

@@ -214,7 +214,8 @@ final class Schedule {
   }
 
   private static String versionOf(Node node) {
-    return node.process().release().replace(node.process().podUid(), "").strip();
+    ProcessIdentity process = node.run().identity(); // also if it has sent only heartbeats
+    return process.release().replace(process.podUid(), "").strip();
   }
 
   /** How soon after its start a process runs it. */
