@@ -121,10 +121,11 @@ final class DisturbedFaultsTest {
       List<Case> cases = null;
       for (Fault fault : Labels.of(file)) {
         String prefix = Recording.nameOf(file) + "/" + fault.name() + " ";
-        int chosen = new Random(SEED + prefix.hashCode()).nextInt(Check.values().length);
+        Check chosen =
+            Check.values()[new Random(SEED + prefix.hashCode()).nextInt(Check.values().length)];
         for (Check check : Check.values()) {
           String name = prefix + check;
-          if (isQuick ? check.ordinal() != chosen : !Pattern.compile(CASES).matcher(name).find()) {
+          if (isQuick ? check != chosen : !Pattern.compile(CASES).matcher(name).find()) {
             continue;
           }
           cases = cases == null ? casesOf(file) : cases;
