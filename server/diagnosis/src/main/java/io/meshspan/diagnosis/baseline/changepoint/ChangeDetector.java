@@ -265,6 +265,9 @@ public final class ChangeDetector {
   }
 
   private State end(State state) {
+    if (isChanged) {
+      history.skipGap();
+    }
     window = null;
     changePoint = ChangePoint.NONE;
     isChanged = false;

@@ -47,6 +47,12 @@ final class ObservationHistory {
     add(second.second, second.observations, second.weight, second.badWeight);
   }
 
+  /** Keeps the rate after a time whose requests were not added. Else they would seem a surge. */
+  void skipGap() {
+    periodStart = 0;
+    weightOfPeriod = 0;
+  }
+
   void reset(float newObservations, double share) {
     observations = newObservations;
     weight = newObservations;
