@@ -171,6 +171,7 @@ final class FindingsOfABackendTest {
               "state",
               "since",
               "until",
+              "acceptable",
               "rootCause",
               "symptomOnly",
               "impact",
