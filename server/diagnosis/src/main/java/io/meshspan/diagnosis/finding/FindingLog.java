@@ -12,6 +12,7 @@ import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,6 +55,10 @@ public final class FindingLog {
   private final Overflow overflow = new Overflow();
   private final Map<Long, Finding> all = new LinkedHashMap<>();
   private final Map<FindingKey, Verification> open = new HashMap<>();
+
+  /** The keys of {@link #open}. Each rule asks for its kinds in each evaluation. */
+  private final Map<String, Set<FindingKey>> openByKind = new HashMap<>();
+
   private final Map<FindingKey, Long> latestIds = new HashMap<>();
   private final Set<Long> updated = new LinkedHashSet<>();
   private final List<Finding> withdrawn = new ArrayList<>();
@@ -219,11 +224,14 @@ public final class FindingLog {
 
   private void putOpen(FindingKey key, Verification verification) {
     open.put(key, verification);
+    openByKind.computeIfAbsent(key.kind(), any -> new HashSet<>()).add(key);
     quotas.put(claimOf(verification.id, all.get(verification.id).report()));
   }
 
   private void removeOpen(FindingKey key) {
     open.remove(key);
+    Optional.ofNullable(openByKind.get(key.kind())).ifPresent(keys -> keys.remove(key));
+    openByKind.remove(key.kind(), Set.of());
     quotas.remove(key);
   }
 
@@ -455,9 +463,16 @@ public final class FindingLog {
 
   /** Returns the open findings of some kinds, without the summaries of folded alerts. */
   public List<FindingReport> openOf(Predicate<String> isKind) {
-    return open.isEmpty()
+    List<Finding> found = new ArrayList<>(0);
+    openByKind.forEach(
+        (kind, keys) -> {
+          if (isKind.test(kind) || kind.equals(KindNames.SILENT)) { // the key of any absence
+            keys.forEach(key -> found.add(all.get(open.get(key).id)));
+          }
+        });
+    return found.isEmpty()
         ? List.of()
-        : open()
+        : found.stream()
             .filter(each -> isKind.test(each.report().kind()) && !Overflow.isSummary(keyOf(each)))
             .sorted(Comparator.comparingLong(Finding::id))
             .map(Finding::report)
