@@ -118,6 +118,22 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Its instrumentation of libraries that the jar does not have. -->
+                  <artifact>io.micrometer:micrometer-core</artifact>
+                  <excludes>
+                    <exclude>io/micrometer/core/instrument/binder/commonspool2/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/db/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/httpcomponents/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/hystrix/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/jersey/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/jetty/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/jpa/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/mongodb/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/okhttp3/**</exclude>
+                    <exclude>io/micrometer/core/instrument/binder/tomcat/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- The receivers decompress three of its formats. -->
                   <artifact>io.airlift:aircompressor</artifact>
                   <excludes>
