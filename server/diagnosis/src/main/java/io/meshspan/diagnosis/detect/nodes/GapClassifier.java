@@ -57,10 +57,10 @@ final class GapClassifier {
   /** Classifies a gap after which the same process, or an indistinguishable one, is back. */
   private void classify(Node node, Absence absence, long now) {
     Gap gap = absence.gap;
-    if (node.measuresPauses()) { // and has reported none
+    // It has reported no pause. It may have that switched off, so its peers' word counts for more.
+    if (node.measuresPauses() && !absence.kind.equals(PAUSE)) {
       if (absence.isReported) {
-        String kind = absence.kind.equals(PAUSE) ? SILENT : absence.kind;
-        reportOver(node, absence, kind, silenceOf(node, gap), Confidence.LIKELY, now);
+        reportOver(node, absence, absence.kind, silenceOf(node, gap), Confidence.LIKELY, now);
       }
       return;
     }
