@@ -285,6 +285,7 @@ final class Rules {
    */
   public void restore(List<FindingReport> open, long now) {
     open.forEach(each -> rules.forEach(rule -> rule.restore(each, now), now));
+    reporter.accepted().forEach(each -> rules.forEach(it -> it.restoreAccepted(each, now), now));
     if (!open.isEmpty()) {
       evaluate(now);
     }

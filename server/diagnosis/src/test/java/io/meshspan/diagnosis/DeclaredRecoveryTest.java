@@ -220,7 +220,8 @@ final class DeclaredRecoveryTest {
     LiveBackend backend = backend().runUntil(60);
     backend.diagnosis().accept(backend.alerts().get(0).report().findingKey(), "anna");
 
-    assertThat(backend.runUntil(299).phases("revert")).containsExactly("ACCEPTED");
+    assertThat(backend.runUntil(150).restartAt(160, data).runUntil(299).phases("revert"))
+        .containsExactly("ACCEPTED");
     assertThat(backend.runUntil(329).phases("revert")).containsExactly("ACCEPTED", "FIRING");
   }
 

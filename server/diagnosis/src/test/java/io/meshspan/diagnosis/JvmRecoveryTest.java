@@ -255,15 +255,17 @@ final class JvmRecoveryTest {
     assertThat(phases(backend.runUntil(END))).containsExactly("RESOLVED");
   }
 
-  @Test
-  void errorsThatEndWithTheRequestsAreUnverifiedUntilThoseReturn() {
+  @ParameterizedTest
+  @EnumSource(names = {"ERRORS", "HUNG_POOL", "TIMEOUTS", "CLOSED_WINDOW"})
+  void aFaultThatEndsWithTheRequestsIsUnverifiedUntilThoseReturn(Fault fault) {
     jvms.run("store-1", DAYS_AGO, END);
-    add(Fault.ERRORS, "store-1", 100, 300);
+    add(fault, "store-1", 100, 300);
     for (int at = 0; at < END; at = at == 300 ? 700 : at + 1) {
       jvms.scene.span("store-1", "GET /", at).as(SpanKind.SERVER).add();
     }
     LiveBackend backend = backend();
-    assertThat(phases(backend.runUntil(690))).containsExactly("UNVERIFIED");
+    assertThat(phases(backend.runUntil(450))).containsExactly("UNVERIFIED");
+    assertThat(phases(backend.restartAt(460, data).runUntil(690))).containsExactly("UNVERIFIED");
     assertThat(phases(backend.runUntil(820))).containsExactly("RESOLVED");
   }
 
@@ -287,7 +289,7 @@ final class JvmRecoveryTest {
     jvms.stop("store-1", 300);
     jvms.run("store-1", 305, END);
 
-    assertThat(phases(backend().runUntil(END))).containsExactly("CLOSED_WITHOUT_DATA");
+    assertThat(phases(backend().runUntil(END))).containsExactly("UNVERIFIED");
   }
 
   @ParameterizedTest
@@ -392,7 +394,7 @@ final class JvmRecoveryTest {
     jvms.stop("store-1", 300);
     jvms.run("store-1", 305, END);
 
-    assertThat(phases(backend().runUntil(END))).containsExactly("CLOSED_WITHOUT_DATA");
+    assertThat(phases(backend().runUntil(END))).containsExactly("UNVERIFIED");
   }
 
   @ParameterizedTest

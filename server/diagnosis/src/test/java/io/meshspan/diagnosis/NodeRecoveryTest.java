@@ -308,4 +308,13 @@ final class NodeRecoveryTest {
     assertThat(diagnosis.knows(diagnosis.nodeNames().firstKey(), "backup")).isTrue();
     assertThat(diagnosis.findings()).isEmpty();
   }
+
+  @Test
+  void aSlowPeerIsNotResolvedWhileItsRingGetsNoRequests() {
+    for (String node : ring.peersOf("n2")) {
+      ring.peerStatus(100, 250, node, "n2", "peer.wait", 0.3);
+      ring.status(250, 400, node, "peers.wait", 0.0);
+    }
+    assertEndsWithItsFault(backendOfRing(520), "slow-replica");
+  }
 }

@@ -52,7 +52,7 @@ final class VerdictTest {
         .isEqualTo(vitals);
     IncidentDescriber describer =
         new IncidentDescriber(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS.rules(), Set.of());
-    return new Verdict(vitals, coverage, Scene.nanos(now))
+    return new Verdict(vitals, coverage, Scene.nanos(now), each -> Optional.of(each.title()))
         .write(
             Incident.of(diagnosis.findings()).stream()
                 .filter(each -> each.until().isEmpty())
@@ -146,7 +146,8 @@ final class VerdictTest {
                     false)));
 
     JsonNode verdict =
-        new Verdict(vitals, Coverage.NONE, Scene.START).write(List.of(), Optional.empty());
+        new Verdict(vitals, Coverage.NONE, Scene.START, each -> Optional.of(each.title()))
+            .write(List.of(), Optional.empty());
 
     assertThat(verdict.at("/services/0/state").asText()).isEqualTo(state);
   }

@@ -178,7 +178,11 @@ final class LeaderFailoverTest {
 
   private String verdict(SharedDiagnosis of) {
     JsonNode verdict =
-        new Verdict(of.source().vitals(), of.source().coverage(), time.now())
+        new Verdict(
+                of.source().vitals(),
+                of.source().coverage(),
+                time.now(),
+                each -> Optional.of(each.title()))
             .write(List.of(), Optional.empty());
     return verdict.get("state").asText() + " " + verdict.at("/clusters/0/figures/0/text").asText();
   }

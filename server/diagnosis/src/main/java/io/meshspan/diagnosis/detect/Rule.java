@@ -44,6 +44,9 @@ public interface Rule {
   /** Takes the present level as the baseline, if an operator has accepted one of its findings. */
   default void accept(FindingReport accepted, long now) {}
 
+  /** Restores what was accepted in an earlier run, if no stored baseline has it. */
+  default void restoreAccepted(FindingReport accepted, long now) {}
+
   /**
    * Returns true if the rule compares nodes with each other. Such a rule is not evaluated while
    * spans are delayed, because it would blame the wrong nodes.

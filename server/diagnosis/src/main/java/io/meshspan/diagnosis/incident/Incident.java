@@ -5,6 +5,7 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.model.names.KindNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -150,7 +151,12 @@ public record Incident(long id, List<Finding> findings) {
       if (acceptedBy().isPresent()) {
         return State.ACCEPTED;
       }
-      boolean isUnproven = root().noDataSince().isPresent() || last().noDataSince().isPresent();
+      // An affected service has no fault of its own.
+      Stream<Finding> faults =
+          current(decisive()).filter(it -> !it.report().kind().equals(KindNames.AFFECTED_SERVICE));
+      boolean isUnproven =
+          Stream.concat(Stream.of(root(), last()), faults)
+              .anyMatch(each -> each.noDataSince().isPresent());
       return isUnproven ? State.NO_DATA : State.RESOLVED;
     }
     return open.stream().anyMatch(each -> each.noDataSince().isEmpty())

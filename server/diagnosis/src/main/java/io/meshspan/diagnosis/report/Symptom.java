@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param baseline the rate or value before the alert; NaN for evidence without one
  * @param level the latest rate or value; of an exit, the nanoseconds that a successor must run
  * @param hasRun false for a process that ended before it knew its node
+ * @param needsRequests whether it came with traced requests, and may end merely because they do
  */
 public record Symptom(
     String node,
@@ -22,7 +23,8 @@ public record Symptom(
     long lastAt,
     double baseline,
     double level,
-    boolean hasRun) {
+    boolean hasRun,
+    boolean needsRequests) {
   /** An alert is not unverified before a status has had time to show its end. */
   public static final long HOLD = 100 * SECOND;
 
@@ -33,23 +35,25 @@ public record Symptom(
   public static final double OF_NETWORK = 1;
 
   public Criterion toCriterion() {
-    String value = lastAt + " " + baseline + " " + level + " " + hasRun + " " + service;
+    String value =
+        "%s %s %s %s %s %s".formatted(lastAt, baseline, level, hasRun, needsRequests, service);
     return new Criterion(node, id, value, !Double.isNaN(baseline));
   }
 
   /** Empty for a criterion of another rule. */
   public static Optional<Symptom> of(Criterion stored) {
-    String[] parts = stored.value().split(" ", 5);
+    String[] parts = stored.value().split(" ", 6);
     try {
       return Optional.of(
           new Symptom(
               stored.node(),
               stored.name(),
-              parts[4],
+              parts[5],
               Long.parseLong(parts[0]),
               Double.parseDouble(parts[1]),
               Double.parseDouble(parts[2]),
-              Boolean.parseBoolean(parts[3])));
+              Boolean.parseBoolean(parts[3]),
+              Boolean.parseBoolean(parts[4])));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       return Optional.empty();
     }

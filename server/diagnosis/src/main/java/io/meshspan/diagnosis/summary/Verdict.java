@@ -71,10 +71,6 @@ public final class Verdict {
   private final Optional<String> blindness;
   private final Function<IncidentFields, Optional<String>> alertTitle;
 
-  public Verdict(VitalsSnapshot snapshot, Coverage coverage, long now) {
-    this(snapshot, coverage, now, each -> Optional.of(each.title()));
-  }
-
   /** The function names what alerts in an incident; empty if all of it is silenced. */
   public Verdict(
       VitalsSnapshot snapshot,

@@ -172,6 +172,16 @@ final class IncidentDescriberTest {
   }
 
   @Test
+  void aConsequenceThatClosedWithoutDataLeavesItsIncidentUnproven() {
+    add("slow-disk", BROKER).until = OptionalLong.of(3_000_000);
+    Draft consequence = add("out-of-sync", BROKER);
+    consequence.noDataSince = OptionalLong.of(0);
+    consequence.until = OptionalLong.of(1_000_000);
+
+    assertThat(incident().state()).isEqualTo(Incident.State.NO_DATA);
+  }
+
+  @Test
   void aSymptomSaysSoUntilACulpritTakesItsPlace() {
     Draft root = add("slow-service", WEB);
     assertThat(fields().rootCause()).isEqualTo("Finding 1. Only the symptom is known.");

@@ -82,7 +82,11 @@ final class SimulatedBackend {
             .byRoot(diagnosis.findings()).values().stream()
                 .filter(each -> each.incident().until().isEmpty())
                 .toList();
-    return new Verdict(diagnosis.vitals(now()), diagnosis.coverage(now()), now())
+    return new Verdict(
+            diagnosis.vitals(now()),
+            diagnosis.coverage(now()),
+            now(),
+            each -> Optional.of(each.title()))
         .write(incidents, Optional.empty())
         .path("state")
         .asText();

@@ -34,7 +34,7 @@ public final class ChangeDetector {
   private static final int LASTING_SECONDS = 8;
 
   /** If at least this share of requests is bad, their evidence is not discounted. */
-  private static final double MOST = 0.9;
+  static final double MOST = 0.9;
 
   /** Caps the sample size of the history, because normal behaviour drifts. */
   private static final int MAX_PAST_OBSERVATIONS = 1_000;
@@ -48,18 +48,6 @@ public final class ChangeDetector {
 
   /** The log-likelihood ratio at which fewer extra requests than that are a surge. */
   private static final double SURGE = 8;
-
-  /** The log-likelihood ratio that ends an alert. A steady fault reaches it about once a day. */
-  private static final double RECOVERY = 10;
-
-  /** The same, once other requests have shown that the fault is over. */
-  private static final double CORROBORATED_RECOVERY = 2;
-
-  /** One batch of spans may come from the only healthy replica, so it proves no recovery. */
-  private static final double MAX_RECOVERY_PER_SECOND = 1.7;
-
-  /** The present level of a fault is measured over this many bad requests. */
-  private static final int LEVEL_OBSERVATIONS = 20;
 
   /** A smaller share of bad requests between two bursts is noise. */
   private static final double STEADY_SHARE = 0.03;
@@ -459,8 +447,9 @@ public final class ChangeDetector {
     boolean hasEnded =
         switch (alert) {
           case NONE -> looksNormal;
-          case FIRING -> looksNormal && evidenceOfRecovery(policy) >= RECOVERY;
-          case ENDING -> evidenceOfRecovery(policy) >= CORROBORATED_RECOVERY;
+          case FIRING ->
+              looksNormal && Recovery.evidence(window, changePoint, policy) >= Recovery.THRESHOLD;
+          case ENDING -> Recovery.evidence(window, changePoint, policy) >= Recovery.CORROBORATED;
         };
     if (hasEnded) {
       if (lacksPast) {
@@ -508,31 +497,6 @@ public final class ChangeDetector {
     return State.CHANGED;
   }
 
-  /**
-   * Page's CUSUM: the highest log-likelihood ratio of the latest requests being normal, against the
-   * fault going on at the lowest level that it plausibly has.
-   */
-  private double evidenceOfRecovery(ChangePolicy policy) {
-    ObservationCounts fault = window.until(changePoint.lastBad(), LEVEL_OBSERVATIONS);
-    double usual = Math.min(MOST, changePoint.usualShare());
-    double level =
-        fault.badObservations == 0
-            ? Binomial.lowerBound(changePoint.share(), LEVEL_OBSERVATIONS)
-            : Binomial.lowerBound(fault.share(), fault.observations);
-    level = Math.max(level, Math.max(policy.minShare() / 4, 3 * usual / (1 + 2 * usual)));
-    double normal = Math.max(usual, level / 10);
-    double ofGood = Math.log((1 - normal) / (1 - level));
-    double ofBad = Math.log(normal / level);
-    double sum = 0;
-    for (ObservationCounts second : window.seconds) {
-      double ratio =
-          Math.min(second.observations, ObservationCounts.MAX_PER_SECOND)
-              * (ofGood + second.share() * (ofBad - ofGood));
-      sum = Math.max(0, sum + Math.min(ratio, MAX_RECOVERY_PER_SECOND));
-    }
-    return sum;
-  }
-
   /** More good requests lower the share of bad ones, but that is no recovery. */
   private boolean keepsItsRate(ObservationCounts latest) {
     double seconds = (double) (changePoint.lastBad() - changePoint.since()) / SECOND;
@@ -560,7 +524,7 @@ public final class ChangeDetector {
       ObservationCounts latest = window.latest(RECOVERY_SECONDS, 100);
       history.reset(latest.observations, latest.share());
     } else if (isChanged) {
-      history.reset(LEVEL_OBSERVATIONS, changePoint.share());
+      history.reset(Recovery.LEVEL_OBSERVATIONS, changePoint.share());
     }
     isAccepted = true;
     hasNormalPast = true;

@@ -82,7 +82,7 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
               String service =
                   nodes.named(alert.mesh(), name).map(it -> it.service().name()).orElse("");
               service = service.isEmpty() ? name.split(" ", 2)[0] : service;
-              return new Symptom(name, "", service, alert.since(), Double.NaN, 0, false);
+              return new Symptom(name, "", service, alert.since(), Double.NaN, 0, false, false);
             })
         .toList();
   }
@@ -110,7 +110,7 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
     boolean isOverdue = running.stream().anyMatch(it -> it.time(now) > symptom.lastAt() + patience);
     Health ofLeft = isOverdue ? Health.GONE : Health.UNKNOWN;
     if (!observers.isEmpty()) {
-      return observers.stream().allMatch(it -> isBlind(it, symptom)) ? ofLeft : Health.UNKNOWN;
+      return Health.UNKNOWN;
     } else if (!symptom.hasRun()) {
       return isOfMember(alert, symptom) ? Health.UNKNOWN : ofLeft;
     }
@@ -177,13 +177,12 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
           case KindNames.DEAD_THREAD -> !isSameProcess;
           case KindNames.NEW_MESSAGE, KindNames.DIFFERENT_SETTING ->
               !isSameProcess || node.watchedFor() > Math.min(SLOW_PERIOD, time - symptom.lastAt());
-          case KindNames.REPEATED_ERRORS, KindNames.DEGRADED_SERVER ->
-              !node.hasLostWorkAt(symptom.lastAt());
           default ->
               !symptom.id().startsWith(Symptom.TCP) || time > node.shortages.tcpUnwatchedAt + QUIET;
         };
     return isOfKindShown
         && !isBlind(node, symptom)
+        && (!symptom.needsRequests() || node.hasServedAfter(symptom.lastAt() + 10 * SECOND))
         && time > symptom.lastAt() + QUIET
         && uptime > Launch.STARTING + QUIET
         && node.steadyFor() > QUIET;

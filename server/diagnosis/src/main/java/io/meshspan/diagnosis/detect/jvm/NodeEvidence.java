@@ -16,6 +16,7 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CounterReport;
 import io.meshspan.model.runtime.ExitReport;
@@ -345,7 +346,15 @@ public final class NodeEvidence {
       level = Math.max(message.rate(), message.recentRate());
     }
     baseline = alert(kind, clue.id()).map(it -> it.symptom().baseline()).orElse(baseline);
-    return new Symptom(name(), clue.id(), service.name(), clue.lastAt(), baseline, level, hasRun());
+    boolean needsRequests =
+        switch (kind) {
+          case KindNames.REPEATED_ERRORS, KindNames.DEGRADED_SERVER ->
+              hasServedAfter(clue.lastAt() - YOUNG);
+          case KindNames.BLOCKED_THREADS -> hasServedAfter(clue.since() - YOUNG);
+          default -> false;
+        };
+    return new Symptom(
+        name(), clue.id(), service.name(), clue.lastAt(), baseline, level, hasRun(), needsRequests);
   }
 
   /** Stops reporting the failed start of a symptom that needs no alert any more. */
@@ -382,10 +391,8 @@ public final class NodeEvidence {
     return observedAt() - node.steadyAt();
   }
 
-  /** Whether its service's requests ended at this time, and its errors perhaps only with them. */
-  boolean hasLostWorkAt(long at) {
-    long servedAt = node.service().servedAt();
-    return servedAt > at - YOUNG && servedAt < at + 10 * SECOND;
+  boolean hasServedAfter(long time) {
+    return node != null && node.service().servedAt() > time;
   }
 
   /** A single replica gets a longer name when another one appears. */

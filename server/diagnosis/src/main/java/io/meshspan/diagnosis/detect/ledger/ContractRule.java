@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.ledger;
 
 import static io.meshspan.diagnosis.detect.ledger.UsualReverts.MIN_REPEATS;
 import static io.meshspan.diagnosis.support.Times.HOUR;
+import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
@@ -135,9 +136,16 @@ public final class ContractRule implements Rule {
   public void accept(FindingReport report, long now) {
     if (report.kind().equals(REVERT)) {
       for (Criterion each : report.criteria()) {
-        accepted.put(new Accepted(report.mesh(), report.subjects().get(0), each.value()), now);
+        accepted.merge(
+            new Accepted(report.mesh(), report.subjects().get(0), each.value()), now, Math::max);
       }
     }
+  }
+
+  /** The error may have ended long ago, so it must recur within five minutes. */
+  @Override
+  public void restoreAccepted(FindingReport report, long now) {
+    accept(report, now - MAX_ACCEPTED_GAP + 5 * MINUTE);
   }
 
   /** {@code node} is the sender, unless that is an account. */

@@ -1,5 +1,7 @@
 package io.meshspan.diagnosis.detect.links;
 
+import static io.meshspan.diagnosis.support.Times.MINUTE;
+
 import io.meshspan.diagnosis.finding.Criterion;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Sentence;
@@ -64,7 +66,9 @@ record ReportedStall(
   Criterion toCriterion() {
     double level = sign == Sign.UNACKNOWLEDGED || sign == Sign.CONNECTING ? Symptom.OF_NETWORK : 0;
     String id = Symptom.TCP + address;
-    return new Symptom(node.name(), id, node.service().name(), at, Double.NaN, level, true)
+    boolean needsRequests = node.service().servedAt() > at - age - MINUTE / 2;
+    return new Symptom(
+            node.name(), id, node.service().name(), at, Double.NaN, level, true, needsRequests)
         .toCriterion();
   }
 

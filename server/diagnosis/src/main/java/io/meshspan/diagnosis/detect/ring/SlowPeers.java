@@ -107,7 +107,12 @@ final class SlowPeers {
             name ->
                 ring.find(name).filter(it -> it.node().isUp()).isPresent()
                     && !isComparable(name, now));
-    return isHidden || open.nodes().allMatch(isLate)
+    // Nobody waits for a slow node while there are no requests.
+    boolean isIdle =
+        open.evidence().stream()
+            .flatMap(each -> ring.find(each.node()).stream())
+            .allMatch(each -> each.status().usualWait() == 0);
+    return isHidden || isIdle || open.nodes().allMatch(isLate)
         ? Health.UNKNOWN
         : ring.healthByPeers(open, now);
   }
