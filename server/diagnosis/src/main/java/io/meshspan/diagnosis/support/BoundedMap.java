@@ -127,6 +127,10 @@ public final class BoundedMap<K, V> {
     entries.remove(key);
   }
 
+  public void removeKeys(Predicate<K> isRemoved) {
+    entries.keySet().removeIf(isRemoved);
+  }
+
   /** A view that supports removal. */
   public Collection<V> values() {
     return entries.values();

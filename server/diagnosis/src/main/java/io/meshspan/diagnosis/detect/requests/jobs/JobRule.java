@@ -189,6 +189,8 @@ public final class JobRule implements Rule {
     schedules
         .values()
         .removeIf(it -> !it.hasAlert && now - it.completedAt > it.overdueAfter(0) + RETENTION);
+    runs.removeKeys(key -> key.node().isRetired());
+    calledAt.removeKeys(key -> key.node().isRetired());
     Map<FindingKey, List<Node>> replicas = new HashMap<>();
     for (Node node : schedules.size() == 0 ? List.<Node>of() : nodes.all()) {
       if (node.isUp() && node.process() != null && node.sampling().keepsAll()) {
