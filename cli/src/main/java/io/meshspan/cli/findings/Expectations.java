@@ -27,7 +27,7 @@ final class Expectations {
       paramLabel = "KIND",
       split = ",",
       description =
-          "The exit code is 1 if the files give a finding of this kind, or have no span that its rule reads.")
+          "The exit code is 1 if the files give a finding of this kind, or have no value that its rule compares.")
   private List<String> quiet = List.of();
 
   boolean isSet() {
@@ -48,14 +48,16 @@ final class Expectations {
         failures.add(kind + " was not tested: the settings ignore it");
       } else if (found.isPresent() && quiet.contains(kind)) {
         failures.add("expected no " + kind + ", but found: " + found.get().report().sentence());
-      } else if (found.isEmpty() && !replay.hasSpansFor(kinds.get(kind))) {
-        // Otherwise a mistyped span name would pass as a quiet rule.
-        failures.add(kind + " was not tested: the files have no span that its evidence names");
-      } else if (found.isEmpty() && firing.contains(kind)) {
-        failures.add(
-            "expected "
-                + kind
-                + ", but it did not fire; compare its threshold, \"for\" and \"reports\" with the spans");
+      } else if (found.isEmpty()) {
+        // Otherwise a mistyped name would pass as a quiet rule.
+        List<String> gaps = replay.gapsOf(kinds.get(kind)).toList();
+        gaps.forEach(each -> failures.add(kind + " was not tested: " + each));
+        if (gaps.isEmpty() && firing.contains(kind)) {
+          failures.add(
+              "expected "
+                  + kind
+                  + ", but it did not fire; compare its threshold, \"for\" and \"reports\" with the spans");
+        }
       }
     }
     return failures;

@@ -1,18 +1,17 @@
 package io.meshspan.testing;
 
+import static io.meshspan.testing.History.text;
+
+import io.meshspan.testing.History.Reading;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A comparison of one attribute between spans. A family's {@code satisfiesInvariants()} builds
@@ -26,15 +25,12 @@ public final class Invariant {
   private final String rule;
   private final String span;
   private final String attribute;
-  private final List<String> key;
-  private final Predicate<SpanData> isComparable;
-  private final Predicate<SpanData> hasValue;
+  private final List<Consumer<Options>> changes = new ArrayList<>();
 
   private enum Type {
     UNIQUE("has more than one value"),
     CONVERGES("has not converged"),
-    NEVER_DECREASES("has decreased"),
-    NEVER_DECREASES_DURABLY("has decreased");
+    NEVER_DECREASES("has decreased");
 
     final String violation;
 
@@ -43,28 +39,32 @@ public final class Invariant {
     }
   }
 
+  /** What the methods have chosen. Absent names are "", and times are in nanoseconds. */
+  private static final class Options {
+    final List<String> group = new ArrayList<>();
+    final List<String> per = new ArrayList<>();
+    Predicate<SpanData> isComparable = any -> true;
+    Predicate<SpanData> hasValue = any -> true;
+    String members = "";
+    String same = "";
+    long limit = Long.MAX_VALUE;
+    long gap = Long.MAX_VALUE;
+    boolean isRising;
+    boolean isDurable;
+  }
+
   private Invariant(Type type, String rule, String span, String attribute) {
     this.type = type;
     this.rule = rule;
     this.span = span;
     this.attribute = attribute;
-    this.key = List.of();
-    this.isComparable = each -> matches(span, each.getName());
-    this.hasValue = each -> !text(each, attribute).isEmpty();
   }
 
-  private Invariant(
-      Invariant base,
-      List<String> moreKeys,
-      Predicate<SpanData> isComparable,
-      Predicate<SpanData> hasValue) {
-    this.type = base.type;
-    this.rule = base.rule;
-    this.span = base.span;
-    this.attribute = base.attribute;
-    this.key = Stream.concat(base.key.stream(), moreKeys.stream()).toList();
-    this.isComparable = base.isComparable.and(isComparable);
-    this.hasValue = base.hasValue.and(hasValue);
+  private Invariant with(Consumer<Options> change) {
+    Invariant copy = new Invariant(type, rule, span, attribute);
+    copy.changes.addAll(changes);
+    copy.changes.add(change);
+    return copy;
   }
 
   /** All spans with this name have the same value. A failure names the rule. */
@@ -80,150 +80,132 @@ public final class Invariant {
   /**
    * No node reports a lower number than before.
    *
-   * @param isDurable whether this also holds across a node's {@code mesh.node_start}
+   * @param isDurable whether this also holds across a node's restart
    */
   public static Invariant neverDecreases(
       String rule, String span, String attribute, boolean isDurable) {
-    return new Invariant(
-        isDurable ? Type.NEVER_DECREASES_DURABLY : Type.NEVER_DECREASES, rule, span, attribute);
+    return new Invariant(Type.NEVER_DECREASES, rule, span, attribute)
+        .with(it -> it.isDurable = isDurable);
   }
 
   /** Compares only spans with an equal value of this attribute, and skips those without it. */
   public Invariant per(String name) {
-    return new Invariant(this, List.of(name), each -> !text(each, name).isEmpty(), any -> true);
+    return with(it -> it.per.add(name));
   }
 
   /** Like {@link #per}, but spans without the attribute form a group too. */
   public Invariant group(String name) {
-    return new Invariant(this, List.of(name), any -> true, any -> true);
+    return with(it -> it.group.add(name));
   }
 
   /** Compares only spans of this kind. */
   public Invariant ofKind(SpanKind kind) {
-    return new Invariant(this, List.of(), each -> each.getKind() == kind, any -> true);
+    return with(it -> it.isComparable = it.isComparable.and(each -> each.getKind() == kind));
   }
 
   /** A span has a value only if this attribute matches; {@code *} stands for any text. */
   public Invariant where(String name, String pattern) {
-    return new Invariant(this, List.of(), any -> true, each -> matches(pattern, text(each, name)));
+    return with(it -> it.hasValue = it.hasValue.and(matching(name, pattern)));
   }
 
   /** The opposite of {@link #where}. */
   public Invariant unless(String name, String pattern) {
-    return new Invariant(this, List.of(), any -> true, each -> !matches(pattern, text(each, name)));
+    return with(it -> it.hasValue = it.hasValue.and(matching(name, pattern).negate()));
   }
 
-  /** For example {@code raft.status with raft.term}. */
+  /** A span has no value if this list names other nodes, but not its own. */
+  public Invariant members(String name) {
+    return with(it -> it.members = name);
+  }
+
+  /** For {@link #unique}: the key only grows within a run, and runs are not compared. */
+  public Invariant rising() {
+    return with(it -> it.isRising = true);
+  }
+
+  /**
+   * For {@link #converges}: also before the end, no node keeps its value for {@code limit} while
+   * another reports only different ones.
+   *
+   * @param gap a longer time between two spans of a node restarts the time, as its restart does
+   */
+  public Invariant within(Duration limit, Duration gap) {
+    return with(it -> it.limit = limit.toNanos()).with(it -> it.gap = gap.toNanos());
+  }
+
+  /** A change of this attribute, such as a term, restarts the time of {@link #within}. */
+  public Invariant same(String name) {
+    return with(it -> it.same = name);
+  }
+
+  /** For example {@code term-regression (no raft.status with raft.term has ended)}. */
   String input() {
-    return span + " with " + attribute;
+    return rule + " (no " + span + " with " + attribute + " has ended)";
   }
 
-  boolean hasValuesIn(List<SpanData> all) {
-    return all.stream().anyMatch(isComparable.and(hasValue));
-  }
-
-  /** Describes the first violation. */
-  Optional<String> violationIn(List<SpanData> all) {
-    Map<List<String>, List<SpanData>> byKey = new LinkedHashMap<>();
-    all.stream()
-        .filter(isComparable)
-        .sorted(Comparator.comparingLong(SpanData::getEndEpochNanos))
-        .forEach(each -> byKey.computeIfAbsent(keyOf(each), any -> new ArrayList<>()).add(each));
-    return byKey.values().stream()
-        .map(spans -> conflictIn(spans, all))
+  /**
+   * Describes the first violation.
+   *
+   * @param onSkipped receives this invariant if no span has a value
+   */
+  Optional<String> violationIn(History history, Consumer<Invariant> onSkipped) {
+    Options options = new Options();
+    changes.forEach(each -> each.accept(options));
+    Pattern name = wildcard(span);
+    List<Reading> all =
+        history.spans.stream()
+            .filter(each -> name.matcher(each.getName()).matches())
+            .filter(options.isComparable)
+            .map(each -> read(each, options, history))
+            .filter(each -> !each.per().contains(""))
+            .toList();
+    if (all.stream().allMatch(each -> each.value().isEmpty())) {
+      onSkipped.accept(this);
+    }
+    return Comparisons.groups(all, Reading::group).stream()
+        .flatMap(each -> (options.isRising ? Comparisons.runs(each) : List.of(each)).stream())
+        .flatMap(each -> Comparisons.groups(each, Reading::per).stream())
+        .map(
+            each ->
+                switch (type) {
+                  case UNIQUE -> Comparisons.different(each);
+                  case CONVERGES -> Comparisons.diverged(each, options.limit, options.gap, history);
+                  case NEVER_DECREASES -> Comparisons.decreased(each, options.isDurable);
+                })
         .filter(conflict -> !conflict.isEmpty())
         .findFirst()
         .map(
             conflict ->
                 String.format(
                         "The invariant %s is violated: %s %s", rule, attribute, type.violation)
-                    + Report.list(conflict, SpanText::of));
+                    + Report.list(conflict, Reading::describe));
   }
 
-  private List<String> keyOf(SpanData each) {
-    return key.stream().map(name -> text(each, name)).toList();
-  }
-
-  private List<SpanData> conflictIn(List<SpanData> spans, List<SpanData> all) {
-    Map<String, SpanData> found = new LinkedHashMap<>();
-    if (type == Type.UNIQUE) {
-      spans.stream().filter(hasValue).forEach(it -> found.putIfAbsent(text(it, attribute), it));
-      return found.size() > 1 ? List.copyOf(found.values()) : List.of();
-    }
-    if (type == Type.CONVERGES) {
-      spans.forEach(each -> found.put(requireNode(each), each));
-      List<SpanData> last =
-          found.values().stream()
-              .filter(each -> hasValue.test(each) && !hasEvent(all, "mesh.node_stop", each, each))
-              .toList();
-      return last.stream().map(it -> text(it, attribute)).distinct().count() > 1 ? last : List.of();
-    }
-    for (SpanData each : spans.stream().filter(hasValue).toList()) {
-      SpanData peak = found.getOrDefault(requireNode(each), each);
-      double change = number(each) - number(peak);
-      if (peak.equals(each)
-          || change > 0
-          || (type == Type.NEVER_DECREASES && hasEvent(all, "mesh.node_start", peak, each))) {
-        found.put(requireNode(each), each);
-      } else if (change < 0 && each.getStartEpochNanos() >= peak.getEndEpochNanos()) {
-        return List.of(peak, each);
-      }
-    }
-    return List.of();
-  }
-
-  /** Whether a node has such a span after one of its spans, and before another if they differ. */
-  private static boolean hasEvent(List<SpanData> all, String name, SpanData from, SpanData until) {
-    return all.stream()
-        .filter(each -> each.getName().equals(name) && nodeOf(each).equals(nodeOf(from)))
-        .mapToLong(SpanData::getStartEpochNanos)
-        .anyMatch(
-            time ->
-                time >= from.getEndEpochNanos()
-                    && (from.equals(until) || time <= until.getEndEpochNanos()));
-  }
-
-  private String requireNode(SpanData each) {
-    if (nodeOf(each).isEmpty()) {
+  private Reading read(SpanData each, Options options, History history) {
+    boolean hasValue = options.hasValue.test(each) && !history.isOutsider(each, options.members);
+    String value = hasValue ? text(each, attribute) : "";
+    String node = History.nodeOf(each);
+    if (node.isEmpty() && type != Type.UNIQUE && (type == Type.CONVERGES || !value.isEmpty())) {
       throw new AssertionError(
           String.format(
               "The invariant %s compares nodes, but this span names none. Set its nodeId:%n  %s",
               rule, SpanText.of(each)));
     }
-    return nodeOf(each);
+    return new Reading(
+        each,
+        node,
+        options.group.stream().map(name -> text(each, name)).toList(),
+        options.per.stream().map(name -> text(each, name)).toList(),
+        value,
+        history.processOf(node, each) + " " + text(each, options.same));
   }
 
-  private static String nodeOf(SpanData each) {
-    return Stream.of("mesh.node.id", "mesh.member.id", "service.instance.id")
-        .map(name -> text(each, name))
-        .filter(id -> !id.isEmpty())
-        .findFirst()
-        .orElse("");
+  private static Predicate<SpanData> matching(String name, String pattern) {
+    Predicate<String> matches = wildcard(pattern).asMatchPredicate().and(it -> !it.isEmpty());
+    return each -> matches.test(text(each, name));
   }
 
-  private double number(SpanData each) {
-    return Double.parseDouble(text(each, attribute));
-  }
-
-  /** Reads the span's attribute, else its resource's; "" if both lack it. Lists are sorted. */
-  private static String text(SpanData each, String name) {
-    return Stream.of(each.getAttributes(), each.getResource().getAttributes())
-        .flatMap(attributes -> attributes.asMap().entrySet().stream())
-        .filter(entry -> entry.getKey().getKey().equals(name))
-        .map(
-            entry ->
-                entry.getValue() instanceof List<?> list
-                    ? list.stream().map(String::valueOf).sorted().collect(Collectors.joining(", "))
-                    : entry.getValue().toString())
-        .findFirst()
-        .orElse(
-            name.equals("status")
-                ? each.getStatus().getStatusCode().name().toLowerCase(Locale.ROOT)
-                : "");
-  }
-
-  private static boolean matches(String pattern, String text) {
-    return !text.isEmpty()
-        && text.matches("(?s)" + Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
+  private static Pattern wildcard(String pattern) {
+    return Pattern.compile("(?s)" + Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
   }
 }

@@ -1,7 +1,9 @@
 package io.meshspan.testing;
 
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -39,13 +41,25 @@ record Recorded(Supplier<? extends Collection<SpanData>> ended, Duration limit) 
         (all, found) -> Report.wrongCount(found, name, count));
   }
 
-  /** Requires that an invariant has values to compare, and that none is violated. */
+  /** Requires that none is violated, and that one has values. Logs those that have none. */
   void satisfy(List<Invariant> invariants) {
+    List<Invariant> skipped = new ArrayList<>();
     await(
-        all ->
-            invariants.stream().anyMatch(each -> each.hasValuesIn(all))
-                ? invariants.stream().flatMap(each -> each.violationIn(all).stream()).findFirst()
-                : Optional.of(Report.nothingToCompare(all, invariants)));
+        all -> {
+          History history = new History(all);
+          skipped.clear();
+          return invariants.stream()
+              .flatMap(each -> each.violationIn(history, skipped::add).stream())
+              .findFirst()
+              .or(
+                  () ->
+                      skipped.size() < invariants.size()
+                          ? Optional.empty()
+                          : Optional.of(Report.nothingToCompare(all, skipped)));
+        });
+    if (!skipped.isEmpty()) {
+      System.getLogger(Invariant.class.getName()).log(Level.INFO, Report.skipped(skipped));
+    }
   }
 
   private List<SpanData> await(

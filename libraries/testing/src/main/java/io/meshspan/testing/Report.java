@@ -36,11 +36,13 @@ final class Report {
   }
 
   static String nothingToCompare(List<SpanData> all, List<Invariant> invariants) {
+    return skipped(invariants) + " No invariant was checked. " + others(all);
+  }
+
+  static String skipped(List<Invariant> invariants) {
     return invariants.stream()
-            .map(Invariant::input)
-            .distinct()
-            .collect(Collectors.joining(" or ", "No ", " has ended, so no invariant was checked. "))
-        + others(all);
+        .map(Invariant::input)
+        .collect(Collectors.joining(", ", "Not checked: ", "."));
   }
 
   static String wrongCount(List<SpanData> found, String name, int expected) {
@@ -52,7 +54,7 @@ final class Report {
     return "Expected no " + name + ", found " + found.size() + list(found, SpanText::of);
   }
 
-  static String list(List<SpanData> spans, Function<SpanData, String> text) {
+  static <T> String list(List<T> spans, Function<T, String> text) {
     String lines =
         spans.stream()
             .limit(MAX_SPANS)

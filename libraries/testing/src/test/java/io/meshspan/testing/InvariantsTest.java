@@ -4,7 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.api.raft.RaftRole;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.sdk.testing.trace.TestSpanData;
+import io.opentelemetry.sdk.trace.data.DelegatingSpanData;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.data.StatusData;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -85,6 +96,71 @@ final class InvariantsTest {
     assertRaftFailsWith("stale-leader compares nodes, but this span names none");
 
     assertThatThrownBy(() -> assertThat(spans).mesh().satisfiesInvariants())
-        .hasMessageContaining("No mesh.view with mesh.coordinator.id has ended");
+        .hasMessageContaining("split-brain (no mesh.view with mesh.coordinator.id has ended)");
+  }
+
+  @Test
+  void aFailureNamesTheNodesAndTheirTraces() {
+    status("a", 1, "a");
+    status("b", 1, "b");
+    SpanData first = assertThat(spans).raft().status().span();
+
+    assertRaftFailsWith(
+        "on a at " + Instant.EPOCH.plusNanos(first.getEndEpochNanos()),
+        "trace " + first.getTraceId(),
+        "on b at ");
+  }
+
+  @Test
+  void invariantsWithoutValuesAreLogged() {
+    status("a", 1, "a");
+    Logger logger = Logger.getLogger(Invariant.class.getName());
+    List<String> messages = new CopyOnWriteArrayList<>();
+    logger.setFilter(record -> !messages.add(record.getMessage()));
+    try {
+      assertThat(spans).raft().satisfiesInvariants();
+    } finally {
+      logger.setFilter(null);
+    }
+
+    assertThat(messages)
+        .contains("Not checked: diverged-replica (no raft.commit with raft.state.hash has ended).");
+  }
+
+  @Test
+  void theWorkGrowsLinearlyWithTheNumberOfGroups() {
+    assertThat(readsOfNames(200)).isLessThanOrEqualTo(10 * readsOfNames(20));
+  }
+
+  private static int readsOfNames(int groups) {
+    AtomicInteger reads = new AtomicInteger();
+    List<SpanData> all = new ArrayList<>();
+    for (int i = 0; i < 3 * groups; i++) {
+      SpanData status =
+          TestSpanData.builder()
+              .setName("raft.status")
+              .setKind(SpanKind.INTERNAL)
+              .setStartEpochNanos(i)
+              .setEndEpochNanos(i)
+              .setStatus(StatusData.unset())
+              .setHasEnded(true)
+              .setAttributes(
+                  Attributes.builder()
+                      .put("mesh.node.id", "n" + i % 3)
+                      .put("raft.group.id", "g" + i / 3)
+                      .put("raft.leader.id", "n0")
+                      .build())
+              .build();
+      all.add(
+          new DelegatingSpanData(status) {
+            @Override
+            public String getName() {
+              reads.incrementAndGet();
+              return super.getName();
+            }
+          });
+    }
+    SpansAssert.of(() -> all).raft().satisfiesInvariants();
+    return reads.get();
   }
 }

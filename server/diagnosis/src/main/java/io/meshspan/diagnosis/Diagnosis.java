@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.detect.declared.InvariantRule.Memory;
 import io.meshspan.diagnosis.detect.requests.graph.BaselinesJson;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKey;
@@ -54,10 +55,11 @@ public final class Diagnosis {
   private long evaluatedAt;
 
   public Diagnosis(FindingKinds kinds, SettingsSource source) {
-    this(kinds, source, new BlindSpots());
+    this(kinds, source, new BlindSpots(), Memory.LIVE);
   }
 
-  private Diagnosis(FindingKinds kinds, SettingsSource source, BlindSpots blindSpots) {
+  private Diagnosis(
+      FindingKinds kinds, SettingsSource source, BlindSpots blindSpots, Memory memory) {
     this.kinds = kinds;
     this.blindSpots = blindSpots;
     this.source = source;
@@ -67,7 +69,7 @@ public final class Diagnosis {
             blindSpots.counter(BlindSpot.Reason.TOO_MANY_FINDINGS),
             blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     nodes = new Nodes(settings, blindSpots);
-    rules = new Rules(kinds, settings, nodes, log, blindSpots);
+    rules = new Rules(kinds, settings, nodes, log, blindSpots, memory);
     rules.apply(settings);
     watched = new WatchList(nodes, rules, log);
   }
@@ -136,7 +138,7 @@ public final class Diagnosis {
    * @param before the time of the last evaluation
    */
   public Diagnosis afterClockStep(long before, long now) {
-    Diagnosis next = new Diagnosis(kinds, source, blindSpots);
+    Diagnosis next = new Diagnosis(kinds, source, blindSpots, Memory.LIVE);
     next.restoreBaselines(new ObjectMapper().valueToTree(baselines()), now);
     next.restoreSenders(senders(before), now);
     next.restore(Stream.concat(findings().stream(), withdrawn().stream()).toList(), now, now);
@@ -163,9 +165,11 @@ public final class Diagnosis {
         .putPOJO("jobs", rules.jobs().write().iterator());
   }
 
-  /** Has the summaries of entry points cover all spans, up to {@link #endRecording}. */
-  void beginRecording() {
-    rules.profiles().keepAll();
+  /** Its invariants and its summaries of entry points cover all spans. */
+  static Diagnosis ofRecording(FindingKinds kinds, SettingsSource source) {
+    Diagnosis diagnosis = new Diagnosis(kinds, source, new BlindSpots(), Memory.ALL);
+    diagnosis.rules.profiles().keepAll();
+    return diagnosis;
   }
 
   void endRecording(long now) {

@@ -3,8 +3,9 @@ package io.meshspan.diagnosis;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.meshspan.conventions.rule.Wildcards;
+import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.Coverage;
+import io.meshspan.diagnosis.detect.declared.RuleInputs;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingKinds;
@@ -15,11 +16,13 @@ import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Diagnoses recorded spans, as if each had arrived just after its end. Not thread-safe. */
 public final class Replay {
@@ -38,8 +41,7 @@ public final class Replay {
   }
 
   Replay(FindingKinds kinds, DiagnosisSettings settings) {
-    diagnosis = new Diagnosis(kinds, settings);
-    diagnosis.beginRecording();
+    diagnosis = Diagnosis.ofRecording(kinds, settings);
   }
 
   /** Adds a span, in any order. */
@@ -51,17 +53,18 @@ public final class Replay {
     return spans.size();
   }
 
-  /** Whether a kind has had spans to look at. True for a built-in kind whose rule is in Java. */
-  public boolean hasSpansFor(FindingKind kind) {
-    return kind.evidence().stream().allMatch(each -> each.sentence().isEmpty())
-        || kind.evidence().stream()
-            .anyMatch(
-                each ->
-                    spans.stream()
-                        .anyMatch(
-                            span ->
-                                each.hasKindOf(span)
-                                    && Wildcards.matches(each.span(), span.name())));
+  /** Why a fault of this kind may have no finding, in sentences. Call it after {@link #run}. */
+  public Stream<String> gapsOf(FindingKind kind) {
+    return Stream.concat(
+        RuleInputs.missingIn(spans, kind).map(it -> "the files have no " + it).stream(),
+        limitsOf(List.of(kind)));
+  }
+
+  /** What was read, but not compared by the rules of these kinds. Call it after {@link #run}. */
+  public Stream<String> limitsOf(Collection<FindingKind> kinds) {
+    return coverage().blindSpots().stream()
+        .filter(spot -> kinds.stream().anyMatch(kind -> RuleInputs.isHiddenBy(spot, kind)))
+        .map(BlindSpot::sentence);
   }
 
   /** Runs the diagnosis. Call it once. Findings that last to the end of the recording stay open. */

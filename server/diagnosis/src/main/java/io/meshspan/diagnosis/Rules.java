@@ -109,6 +109,7 @@ final class Rules {
   private final WatcherRule watchers;
   private final NoDataRule noData;
   private final VitalsReader vitals;
+  private final InvariantRule.Memory memory;
   private final SpanReducer reducer = new SpanReducer();
   private final Set<String> events = new HashSet<>(PeerReports.EVENTS);
 
@@ -117,8 +118,10 @@ final class Rules {
       DiagnosisSettings settings,
       Nodes nodes,
       FindingLog log,
-      BlindSpots blindSpots) {
+      BlindSpots blindSpots,
+      InvariantRule.Memory memory) {
     this.nodes = nodes;
+    this.memory = memory;
     rules = new RuleSet(kinds.spans(), blindSpots.counter(BlindSpot.Reason.FAILURE));
     ofNodes = rules.guard("nodes");
     this.blindSpots = blindSpots;
@@ -269,7 +272,7 @@ final class Rules {
   private SpanRule comparisonOf(FindingKind kind, Evidence evidence) {
     Runnable onDropped = blindSpots.counter(BlindSpot.Reason.TOO_MANY_SUBJECTS);
     return evidence.invariant().isPresent()
-        ? new InvariantRule(kind, evidence, nodes, reporter, onDropped)
+        ? new InvariantRule(kind, evidence, nodes, reporter, memory, onDropped)
         : new SlowMemberRule(nodes, reporter, kind, evidence);
   }
 

@@ -5,6 +5,7 @@ import io.meshspan.codegen.registry.JavaWords;
 import io.meshspan.codegen.registry.Registry;
 import io.meshspan.conventions.rule.FindingDefinition;
 import io.meshspan.conventions.rule.InvariantType;
+import io.meshspan.conventions.yaml.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +27,7 @@ final class InvariantsSource {
       for (Map<String, Object> each : finding.evidence()) {
         if (finding.family().equals(family.id()) && InvariantType.of(each).isPresent()) {
           kinds.add(Javadoc.code(finding.kind()));
-          invariants.add(
-              calls(finding.kind(), each).collect(Collectors.joining("\n            .")));
+          invariants.add(calls(finding, each).collect(Collectors.joining("\n            .")));
         }
       }
     }
@@ -39,9 +39,9 @@ final class InvariantsSource {
     }
   }
 
-  private static Stream<String> calls(String kind, Map<String, Object> evidence) {
+  private static Stream<String> calls(FindingDefinition finding, Map<String, Object> evidence) {
     InvariantType type = InvariantType.of(evidence).orElseThrow();
-    String arguments = quoted(kind, evidence.get("span"), evidence.get(type.key()));
+    String arguments = quoted(finding.kind(), evidence.get("span"), evidence.get(type.key()));
     if (type == InvariantType.NEVER_DECREASES) {
       arguments += ", " + evidence.getOrDefault("durable", false);
     }
@@ -53,12 +53,31 @@ final class InvariantsSource {
             Stream.of(TYPE, JavaWords.camel(type.key()) + "(" + arguments + ")"),
             all(evidence.get("per")).map(each -> "per(" + quoted(each) + ")"),
             all(evidence.get("group")).map(each -> "group(" + quoted(each) + ")"),
+            all(evidence.get("members")).map(each -> "members(" + quoted(each) + ")"),
+            ofRule(type, finding.rule()),
             all(evidence.get("span_kind"))
                 .map(each -> each.toString().toUpperCase(Locale.ROOT))
                 .map(each -> "ofKind(io.opentelemetry.api.trace.SpanKind." + each + ")"),
             conditions.map(each -> condition("where", (Map<?, ?>) each)),
             all(evidence.get("unless")).map(each -> condition("unless", (Map<?, ?>) each)))
         .flatMap(each -> each);
+  }
+
+  private static Stream<String> ofRule(InvariantType type, Map<String, Object> rule) {
+    if (type != InvariantType.CONVERGES) {
+      boolean isRising =
+          type == InvariantType.UNIQUE && rule.getOrDefault("rising", "").equals(true);
+      return isRising ? Stream.of("rising()") : Stream.empty();
+    }
+    String times = duration(rule.get("for")) + ", " + duration(rule.getOrDefault("gap", "90s"));
+    return Stream.concat(
+        Stream.of("within(" + times + ")"),
+        all(rule.get("same")).map(each -> "same(" + quoted(each) + ")"));
+  }
+
+  private static String duration(Object text) {
+    long millis = Math.round(1000 * Quantity.of(text.toString()).value());
+    return "java.time.Duration.ofMillis(" + millis + "L)";
   }
 
   private static String condition(String method, Map<?, ?> condition) {

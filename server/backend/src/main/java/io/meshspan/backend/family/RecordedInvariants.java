@@ -2,9 +2,9 @@ package io.meshspan.backend.family;
 
 import io.meshspan.conventions.rule.Wildcards;
 import io.meshspan.diagnosis.Replay;
-import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -18,15 +18,20 @@ final class RecordedInvariants {
   private static final String TYPE = "invariant";
 
   private final Families families;
+  private final List<FindingKind> kinds;
   private final List<String> spanNames;
   private final Replay replay;
 
   RecordedInvariants(Families families) {
     this.families = families;
+    this.kinds =
+        families.kinds().byName().values().stream()
+            .filter(it -> !it.invariants().isEmpty())
+            .toList();
     this.spanNames =
         Stream.concat(
                 Stream.of(SpanNames.MESH_NODE_START, SpanNames.MESH_NODE_STOP),
-                families.kinds().byName().values().stream()
+                kinds.stream()
                     .flatMap(kind -> kind.evidence().stream())
                     .filter(each -> each.invariant().isPresent())
                     .map(Evidence::span))
@@ -50,12 +55,9 @@ final class RecordedInvariants {
             .toList();
     return Stream.concat(
         violations.stream().map(each -> problemOf(each, now)),
-        replay.coverage().blindSpots().stream()
-            .filter(each -> each.reason() == BlindSpot.Reason.INCOMPARABLE_HASHES)
-            .map(
-                it ->
-                    new LintReport.Problem(
-                        "Invariants", "", "", TYPE, it.sentence(), 0, "", "", now)));
+        replay
+            .limitsOf(kinds)
+            .map(it -> new LintReport.Problem("Invariants", "", "", TYPE, it, 0, "", "", now)));
   }
 
   private static LintReport.Problem problemOf(FindingReport report, long now) {

@@ -6,22 +6,22 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.meshspan.diagnosis.finding.Criterion;
-import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Limit;
 import io.meshspan.diagnosis.finding.Limits;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.node.MeshId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides whether the sides of one alert of {@code unique} or {@code converges} agree again. */
 final class Agreements {
@@ -53,13 +53,10 @@ final class Agreements {
     }
   }
 
-  private record Reading(String value, double index, long end, long at, boolean hasChanged) {
-    double number() {
-      return Attributes.number(new AttributeValue.StringValue(value));
-    }
-  }
+  private record Reading(String value, double index, long end, long at, boolean hasChanged) {}
 
   private final Nodes nodes;
+  private final MeshId mesh;
   private final long since;
   private final Map<String, Reading> latest = new HashMap<>();
   private final Map<String, Long> inOtherGroupAt = new HashMap<>();
@@ -68,9 +65,6 @@ final class Agreements {
   private final BoundedMap<List<Object>, Map<String, Reading>> byValue =
       new BoundedMap<>(MAX_KEYS, all -> all.values().iterator().next().at(), () -> {});
 
-  /** For two nodes, the older of their latest equal readings. */
-  private final Map<List<String>, Reading> agreed = new HashMap<>();
-
   private List<Claim> claims = List.of();
   private long violatedAt;
 
@@ -78,10 +72,10 @@ final class Agreements {
   private double target;
   private long targetAt = NEVER;
 
-  Agreements(Nodes nodes, long now) {
+  Agreements(Nodes nodes, MeshId mesh, long now) {
     this.nodes = nodes;
+    this.mesh = mesh;
     since = now;
-    violatedAt = now;
   }
 
   void setClaims(List<Claim> current, long now) {
@@ -89,137 +83,117 @@ final class Agreements {
     claims = current;
   }
 
-  boolean hasClaimOf(Node node) {
-    return claims.stream().anyMatch(each -> each.node().equals(node.name()));
+  private boolean hasClaimOf(String node) {
+    return claims.stream().anyMatch(each -> each.node().equals(node));
   }
 
-  void addOfOtherGroup(Node node, long now) {
-    inOtherGroupAt.put(node.name(), now);
+  void addOfOtherGroup(String node, long now) {
+    inOtherGroupAt.put(node, now);
   }
 
-  /** Takes a value of the group; "" for none. {@code per} is empty for {@code converges}. */
-  void add(Node node, List<String> per, double index, String value, long end, long now) {
-    String name = node.name();
-    Reading last = latest.get(name);
+  /** Takes a value of the group; "" for none. */
+  void add(String node, List<String> per, double index, String value, long end, long now) {
     Reading reading =
-        new Reading(value, index, end, now, last != null && !last.value().equals(value));
-    if (last == null || end > last.end()) {
-      latest.put(name, reading);
-    }
-    if (!value.isEmpty() && !per.isEmpty() && hasClaimOf(node)) {
-      Map<String, Reading> equal =
-          byValue.getOrAdd(List.of(per, value), any -> new HashMap<>(), now);
-      equal.put(name, reading);
-      equal.forEach(
-          (other, theirs) -> {
-            agreed.put(List.of(name, other), theirs.end() < end ? theirs : reading);
-            agreed.put(List.of(other, name), theirs.end() < end ? theirs : reading);
-          });
+        new Reading(value, index, end, now, latest.containsKey(node) && !hasValue(node, value));
+    latest.merge(node, reading, (last, next) -> end > last.end() ? next : last);
+    if (!value.isEmpty() && hasClaimOf(node)) {
+      byValue.getOrAdd(List.of(per, value), any -> new HashMap<>(), now).put(node, reading);
     }
   }
 
   /** Each node must agree with one of another side, at the conflict's key or a later one. */
-  Health ofUnique(FindingReport open, long now) {
-    Claim last = last();
+  Health ofUnique(long openSince, long now) {
+    Claim last = Collections.max(claims, Comparator.comparingLong(Claim::until));
     Predicate<Reading> isNewer = it -> it != null && it.end() > last.until();
     Predicate<Reading> isLater = isNewer.and(it -> !(it.index() < last.index()));
-    List<Claim> present = present(open, now);
-    boolean haveMovedOn =
-        !last.isShared()
-            && present.stream()
-                .map(each -> latest.get(each.node()))
-                .allMatch(isLater.and(it -> it.index() != last.index()));
+    Predicate<Reading> hasMovedOn = isLater.and(it -> it.index() != last.index());
+    if ((!last.isShared() && present(now).map(it -> latest.get(it.node())).allMatch(hasMovedOn))
+        || agree(isLater, now)) {
+      return ofSides(Health.healthy(now), now);
+    }
     // A replicated state stays diverged while nothing is written. Other conflicts are events.
     boolean isOneOff =
-        last.until() - open.since() < MINUTE && !(last.isShared() && !Double.isNaN(last.index()));
-    Health health = Health.UNKNOWN;
-    if (haveMovedOn || agree(present, isLater)) {
-      health = Health.healthy(now);
-    } else if (now - violatedAt > MAX_IDLE && (isOneOff || agree(present, isNewer))) {
-      return Health.GONE; // if they agree only at lower keys, the cluster was set up again
-    }
-    return ofSides(open, health, now);
+        last.until() - openSince < MINUTE && (!last.isShared() || Double.isNaN(last.index()));
+    return now - violatedAt > MAX_IDLE && (isOneOff || agree(isNewer, now))
+        ? Health.GONE // if they agree only at lower keys, the cluster was set up again
+        : ofSides(Health.UNKNOWN, now);
   }
 
-  private Claim last() {
-    return Collections.max(claims, Comparator.comparingLong(Claim::until));
-  }
-
-  private boolean agree(List<Claim> present, Predicate<Reading> counts) {
-    boolean isOneSide = claims.stream().map(Claim::value).distinct().count() == 1;
-    return present.stream()
+  private boolean agree(Predicate<Reading> counts, long now) {
+    return present(now)
         .allMatch(
             one ->
-                claims.stream()
-                    .filter(it -> isOneSide ? !it.equals(one) : !it.value().equals(one.value()))
-                    .anyMatch(it -> counts.test(agreed.get(List.of(one.node(), it.node())))));
+                byValue.values().stream()
+                    .filter(equal -> counts.test(equal.get(one.node())))
+                    .anyMatch(equal -> opponents(one).map(equal::get).anyMatch(counts)));
+  }
+
+  /** The nodes of the other sides; all others if there is only one side. */
+  private Stream<String> opponents(Claim one) {
+    boolean isOneSide = claims.stream().allMatch(it -> it.value().equals(one.value()));
+    return claims.stream()
+        .filter(it -> isOneSide ? !it.equals(one) : !it.value().equals(one.value()))
+        .map(Claim::node);
   }
 
   /**
    * All nodes must have one value. If that {@code mayChange} too fast for equal readings, it is
    * enough that each follows the changes.
    */
-  Health ofConverging(FindingReport open, Limits limits, boolean mayChange, long now) {
-    List<Claim> present = present(open, now);
+  Health ofConverging(Limits limits, boolean mayChange, long now) {
     List<Reading> readings =
-        present.stream()
+        present(now)
             .map(each -> latest.get(each.node()))
             .filter(each -> each != null && now - each.at() <= ConvergingValues.validity(limits))
             .toList();
+    boolean isComplete = readings.size() == present(now).count();
     if (now - targetAt > limits.nanos(Limit.FOR)) {
-      target = readings.stream().mapToDouble(Reading::number).max().orElse(Double.NaN);
-      targetAt = readings.size() < present.size() ? NEVER : now;
+      target = readings.stream().mapToDouble(it -> number(it.value())).max().orElse(Double.NaN);
+      targetAt = isComplete ? now : NEVER;
     }
     boolean differ =
         readings.stream().map(Reading::value).filter(it -> !it.isEmpty()).distinct().count() > 1;
-    boolean isStuck = present.stream().anyMatch(it -> hasValue(it.node(), it.value()));
-    boolean isComplete = !readings.isEmpty() && readings.size() == present.size();
-    if (differ && (!mayChange || (isStuck && isComplete))) {
+    boolean isStuck = isComplete && present(now).anyMatch(it -> hasValue(it.node(), it.value()));
+    if (differ && (!mayChange || isStuck)) {
       return Health.FAULTY;
     }
-    boolean follow = readings.stream().allMatch(it -> it.hasChanged() && !(it.number() < target));
-    return ofSides(
-        open,
-        isComplete && (!differ || follow)
-            ? Health.healthy(readings.stream().mapToLong(Reading::at).min().orElseThrow())
-            : Health.UNKNOWN,
-        now);
+    boolean follow =
+        readings.stream().allMatch(it -> it.hasChanged() && !(number(it.value()) < target));
+    Health health = Health.ofAll(readings.stream().map(it -> Health.healthy(it.at())));
+    return ofSides(isComplete && (!differ || follow) ? health : Health.UNKNOWN, now);
   }
 
-  private List<Claim> present(FindingReport open, long now) {
-    return claims.stream().filter(it -> presenceOf(open, it, now).equals(Health.FAULTY)).toList();
+  /** NaN unless the value is a number. */
+  static double number(String value) {
+    return Attributes.number(new AttributeValue.StringValue(value));
+  }
+
+  private Stream<Claim> present(long now) {
+    return claims.stream().filter(it -> presenceOf(it, now).equals(Health.FAULTY));
   }
 
   /** A side without a running node cannot show a recovery, unless a new node has replaced it. */
-  private Health ofSides(FindingReport open, Health ofPresent, long now) {
+  private Health ofSides(Health ofPresent, long now) {
     Health result = ofPresent;
+    long until = claims.stream().mapToLong(Claim::until).max().orElseThrow();
     for (List<Claim> side : claims.stream().collect(groupingBy(Claim::value)).values()) {
-      Health presence = Health.ofAll(side.stream().map(it -> presenceOf(open, it, now)));
-      if (presence.equals(Health.GONE)
-          && side.stream().anyMatch(it -> it.until() == last().until())) {
+      Health presence = Health.ofAll(side.stream().map(it -> presenceOf(it, now)));
+      if (presence.equals(Health.GONE) && side.stream().anyMatch(it -> it.until() == until)) {
         return presence;
-      } else if (presence.equals(Health.UNKNOWN)
-          && !side.stream().allMatch(it -> isReplaced(open, it))) {
+      } else if (presence.equals(Health.UNKNOWN) && !side.stream().allMatch(this::isReplaced)) {
         result = presence;
       }
     }
     return result;
   }
 
-  private boolean isReplaced(FindingReport open, Claim claim) {
-    return nodes
-            .named(open.mesh(), claim.node())
-            .filter(it -> it.state() == NodeState.LEFT)
-            .isPresent()
+  private boolean isReplaced(Claim claim) {
+    return nodes.named(mesh, claim.node()).filter(it -> it.state() == NodeState.LEFT).isPresent()
         && latest.keySet().stream()
-            .flatMap(name -> nodes.named(open.mesh(), name).stream())
-            .filter(it -> !hasClaimOf(it) && it.activity().firstSeenAt() > since)
-            .map(it -> latest.get(it.name()))
-            .anyMatch(
-                next ->
-                    claims.stream()
-                        .filter(it -> !it.value().equals(claim.value()))
-                        .anyMatch(it -> hasValue(it.node(), next.value())));
+            .flatMap(name -> nodes.named(mesh, name).stream())
+            .filter(it -> !hasClaimOf(it.name()) && it.activity().firstSeenAt() > since)
+            .map(it -> latest.get(it.name()).value())
+            .anyMatch(value -> opponents(claim).anyMatch(it -> hasValue(it, value)));
   }
 
   private boolean hasValue(String node, String value) {
@@ -227,20 +201,17 @@ final class Agreements {
   }
 
   /** {@code FAULTY} for a node that runs, and so may still be part of the violation. */
-  private Health presenceOf(FindingReport open, Claim claim, long now) {
+  private Health presenceOf(Claim claim, long now) {
     long readAt = latest.containsKey(claim.node()) ? latest.get(claim.node()).at() : since;
     return nodes.healthOf(
-        open.mesh(),
+        mesh,
         claim.node(),
         node -> {
           long away =
               node.state() == NodeState.LEFT
                   ? now - node.activity().lastSeenAt()
                   : inOtherGroupAt.getOrDefault(node.name(), NEVER) - readAt;
-          if (away > MAX_ABSENCE) {
-            return Health.GONE;
-          }
-          return node.isUp() ? Health.FAULTY : Health.UNKNOWN;
+          return away > MAX_ABSENCE ? Health.GONE : node.isUp() ? Health.FAULTY : Health.UNKNOWN;
         });
   }
 }

@@ -28,7 +28,7 @@ final class ComparedGroup {
   /** The key of a finding about the whole group. */
   final FindingKey findingKey;
 
-  final Memberships memberships;
+  final Memberships memberships = new Memberships();
 
   // How many keys it has had, and how many of them from several nodes.
   long keys;
@@ -47,23 +47,30 @@ final class ComparedGroup {
   private long longestSilence;
   private long overlapAt = NEVER;
 
-  // The current run of rising keys: its number, its highest key, and the end of the one before.
-  private int run;
+  /** Counts the times that it has begun again. Only the values of one run are compared. */
+  int run;
+
+  // For rising keys: the highest of this run, and the end of the run before.
   private double highest = Double.NEGATIVE_INFINITY;
   private long highestEnd;
   private long previousRunEnd = Long.MIN_VALUE;
 
-  /** Values of an {@code ended} group, which may be null, are not compared with this one's. */
-  ComparedGroup(FindingKey findingKey, ComparedGroup ended, Runnable onDropped) {
+  ComparedGroup(FindingKey findingKey, Runnable onDropped) {
     this.findingKey = findingKey;
-    // One network fault can cause both a gap in the data and a split.
-    this.memberships = ended == null ? new Memberships() : ended.memberships;
-    this.keys = ended == null ? 0 : ended.keys;
-    this.sharedKeys = ended == null ? 0 : ended.sharedKeys;
     this.processes = new BoundedMap<>(MAX_PROCESSES, each -> each.usedAt, onDropped);
   }
 
   ComparedProcess onSpan(ProcessRun run, String memberId, long end, long now) {
+    long silence = usedAt == NEVER ? 0 : now - usedAt;
+    boolean isNamed = findingKey.subjects().size() > 1;
+    if (isNamed && longestSilence > 0 && silence > Math.max(MINUTE, 10 * longestSilence)) {
+      // It may have been deleted. Memberships stay: one network fault can cause a gap and a split.
+      processes.values().clear();
+      beginRun(Long.MIN_VALUE);
+      longestSilence = 0;
+    } else {
+      longestSilence = Math.max(longestSilence, silence);
+    }
     ComparedProcess process = processes.get(run);
     if (process == null) {
       process = new ComparedProcess(run, ++lastNumber);
@@ -79,13 +86,12 @@ final class ComparedGroup {
     process.memberId = memberId.isEmpty() ? nodeId : memberId;
     process.clockOffset = Math.min(process.clockOffset, now - end);
     process.usedAt = now;
-    longestSilence = usedAt == NEVER ? 0 : Math.max(longestSilence, now - usedAt);
     usedAt = now;
     return process;
   }
 
-  /** Numbers the runs, such as trainings, in which keys rise. Returns -1 for a late span. */
-  int runOf(double index, long start, ReportedValue value) {
+  /** Begins a new run, such as a training, if a key falls. Returns false for a late span. */
+  boolean addRising(double index, long start, ReportedValue value) {
     ComparedProcess sender = value.sender();
     boolean isRepeated =
         sender.keyRun == run
@@ -93,12 +99,10 @@ final class ComparedGroup {
             && (index < sender.index
                 || (index == sender.index && !value.value().equals(sender.value.value())));
     if (isRepeated || (index < highest && start > highestEnd)) {
-      run++;
-      previousRunEnd = Math.min(highestEnd, start);
-      highest = Double.NEGATIVE_INFINITY;
+      beginRun(Math.min(highestEnd, start));
     }
     if (value.end() <= previousRunEnd) {
-      return -1;
+      return false;
     }
     if (index > highest) {
       highest = index;
@@ -107,12 +111,13 @@ final class ComparedGroup {
     sender.keyRun = run;
     sender.index = index;
     sender.value = value;
-    return run;
+    return true;
   }
 
-  /** Whether it has been silent for so long that it may have been deleted. */
-  boolean hasEnded(long now) {
-    return longestSilence > 0 && now - usedAt > Math.max(MINUTE, 10 * longestSilence);
+  private void beginRun(long previousEnd) {
+    run++;
+    previousRunEnd = previousEnd;
+    highest = Double.NEGATIVE_INFINITY;
   }
 
   /** Whether two processes use one ID: in two clusters, or briefly after a restart. */

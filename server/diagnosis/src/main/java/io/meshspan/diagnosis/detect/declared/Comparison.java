@@ -8,9 +8,6 @@ import java.util.List;
  * violation, but must never produce one.
  */
 interface Comparison {
-  /** At a hundred keys a second, this remembers the last 100 s. */
-  int MAX_KEYS = 10_000;
-
   /** Spans with equal keys are compared. */
   record Key(ComparedGroup group, List<String> per, int run) {}
 

@@ -80,12 +80,13 @@ final class ConvergingValues implements Comparison {
   }
 
   /** A change of the attribute {@code same}, such as a term, begins a new history. */
-  ConvergingValues(String same, boolean hasMembers, Reporter reporter, Runnable onDropped) {
+  ConvergingValues(
+      String same, boolean hasMembers, Reporter reporter, int maxKeys, Runnable onDropped) {
     this.same = same;
     this.hasMembers = hasMembers;
     this.reporter = reporter;
     this.byKey =
-        new BoundedMap<Key, Senders>(MAX_KEYS, it -> it.latest.at(), onDropped, disagreeing::remove)
+        new BoundedMap<Key, Senders>(maxKeys, it -> it.latest.at(), onDropped, disagreeing::remove)
             .sparing(each -> !each.since.isEmpty());
   }
 

@@ -1,6 +1,8 @@
 package io.meshspan.diagnosis.detect.declared;
 
+import static io.meshspan.diagnosis.detect.declared.Agreements.number;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
+import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.coverage.BlindSpot;
@@ -34,15 +36,25 @@ import java.util.stream.Stream;
 
 /** Passes the spans of one declared invariant to its comparison, and verifies its alerts. */
 public final class InvariantRule implements SpanRule {
-  private static final int MAX_GROUPS = 2_000;
+  /**
+   * How much a rule remembers.
+   *
+   * @param blindSpotNanos how long it reports that it could not compare two hashes
+   */
+  public record Memory(int keys, int groups, long blindSpotNanos) {
+    /** At a hundred keys a second, this remembers the last 100 s. */
+    public static final Memory LIVE = new Memory(10_000, 2_000, 10 * MINUTE);
 
-  /** Long enough to notice the blind spot of a rare span. */
-  private static final long UNKNOWN_KEY_SHOWN_FOR = 10 * MINUTE;
+    /** All spans of a recording are in memory anyway. */
+    public static final Memory ALL =
+        new Memory(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
+  }
 
   private final FindingKind kind;
   private final Evidence evidence;
   private final Invariant invariant;
   private final Nodes nodes;
+  private final Memory memory;
   private final Comparison comparison;
   private final ViolationReporter violations;
   private final BoundedMap<FindingKey, ComparedGroup> groups;
@@ -54,29 +66,62 @@ public final class InvariantRule implements SpanRule {
 
   /** The evidence must have an invariant. */
   public InvariantRule(
-      FindingKind kind, Evidence evidence, Nodes nodes, Reporter reporter, Runnable onDropped) {
+      FindingKind kind,
+      Evidence evidence,
+      Nodes nodes,
+      Reporter reporter,
+      Memory memory,
+      Runnable onDropped) {
     this.kind = kind;
     this.evidence = evidence;
     this.invariant = evidence.invariant().orElseThrow();
     this.nodes = nodes;
+    this.memory = memory;
     this.onDropped = onDropped;
     this.reporter = reporter;
     this.peaks = new Observations(List.of(kind.name()), nodes, reporter, any -> true);
-    this.groups = new BoundedMap<>(MAX_GROUPS, each -> each.usedAt, onDropped);
+    this.groups = new BoundedMap<>(memory.groups(), each -> each.usedAt, onDropped);
     this.violations = new ViolationReporter(kind, invariant, nodes, reporter, this::criteriaOf);
     this.comparison =
         switch (invariant.type()) {
-          case UNIQUE -> new UniqueValues(reporter, onDropped);
+          case UNIQUE -> new UniqueValues(reporter, memory.keys(), onDropped);
           case CONVERGES ->
               new ConvergingValues(
-                  kind.same(), !invariant.members().isEmpty(), reporter, onDropped);
-          case NEVER_DECREASES -> new RisingValues(kind.name(), invariant, onDropped);
+                  kind.same(), !invariant.members().isEmpty(), reporter, memory.keys(), onDropped);
+          case NEVER_DECREASES ->
+              new RisingValues(kind.name(), invariant, memory.keys(), onDropped);
         };
   }
 
   @Override
   public void subscribe(Subscriptions spans) {
     spans.add(evidence.span(), this);
+    String family = evidence.span().replaceFirst("\\..*", ".");
+    reporter.kinds().byName().values().stream()
+        .filter(reporter.kinds()::declaresNamesOf)
+        .flatMap(each -> each.evidence().stream())
+        .filter(each -> each.span().startsWith(family) && !each.span().equals(evidence.span()))
+        .filter(each -> each.invariant().filter(this::isStatusOfGroup).isPresent())
+        .forEach(each -> spans.add(each.span(), this::onStatus));
+  }
+
+  private boolean isStatusOfGroup(Invariant other) {
+    return other.type() == InvariantType.CONVERGES && other.group().equals(invariant.group());
+  }
+
+  /** Members that only report their status, as followers do, show that the group goes on. */
+  private void onStatus(Span span, Node node, long now) {
+    SpanReport report = new SpanReport(evidence, span, List.of(), node, now);
+    ComparedGroup group = groups.size() == 0 ? null : groups.get(findingKeyOf(report));
+    if (group != null && !node.isWatched()) {
+      var unused = senderOf(report, group);
+    }
+  }
+
+  private static ComparedProcess senderOf(SpanReport report, ComparedGroup group) {
+    String memberId = textOf(report.get(AttributeNames.MESH_MEMBER_ID));
+    long end = Times.bounded(report.span().endEpochNanos());
+    return group.onSpan(report.node().run(), memberId, end, report.at());
   }
 
   @Override
@@ -93,10 +138,10 @@ public final class InvariantRule implements SpanRule {
     if (node.isWatched() || !evidence.hasKindOf(span) || per.contains("")) {
       return;
     }
-    ComparedGroup group = groupOf(textOf(report.get(invariant.group())), node, now);
+    ComparedGroup group =
+        groups.getOrAdd(findingKeyOf(report), key -> new ComparedGroup(key, onDropped), now);
     long end = Times.bounded(span.endEpochNanos());
-    String memberId = textOf(report.get(AttributeNames.MESH_MEMBER_ID));
-    ComparedProcess sender = group.onSpan(node.run(), memberId, end, now);
+    ComparedProcess sender = senderOf(report, group);
     if (!invariant.members().isEmpty()) {
       group.memberships.add(sender, Attributes.texts(span, invariant.members()), nodes, now);
     }
@@ -104,14 +149,13 @@ public final class InvariantRule implements SpanRule {
         !value.isEmpty() && !sender.isOutsider && evidence.test(report::get, kind.limits());
     observe(report, group, hasValue || invariant.type() == InvariantType.UNIQUE ? value : "", end);
     if (!hasValue) {
-      comparison.addNone(new Comparison.Key(group, per, 0), sender, end);
+      comparison.addNone(new Comparison.Key(group, per, group.run), sender, end);
       return;
     }
     ReportedValue reported =
         new ReportedValue(value, sender, end, now, SpanRef.of(span, node.name()));
-    int run = hasRuns() ? group.runOf(indexOf(report), span.startEpochNanos(), reported) : 0;
-    if (run >= 0) {
-      comparison.add(new Comparison.Key(group, per, run), reported, report);
+    if (!hasRuns() || group.addRising(indexOf(report), span.startEpochNanos(), reported)) {
+      comparison.add(new Comparison.Key(group, per, group.run), reported, report);
     }
   }
 
@@ -134,22 +178,20 @@ public final class InvariantRule implements SpanRule {
     Node node = report.node();
     if (!peaks.isEmpty() && !value.isEmpty()) {
       String name = nameOfPeak(report);
-      double number = Attributes.number(report.get(invariant.attribute()));
       peaks.add(
           node,
-          it -> it.name().equals(name) && number >= Double.parseDouble(it.value()),
+          it -> it.name().equals(name) && number(value) >= number(it.value()),
           Outcome.HEALTHY,
           end,
           report.at());
     }
     alerts.forEach(
         (key, alert) -> {
-          boolean isUnique = invariant.type() == InvariantType.UNIQUE;
           if (key.equals(group.findingKey)) {
-            List<String> per = isUnique ? List.of(keyOf(report).toString()) : List.of();
-            alert.add(node, per, hasRuns() ? Double.NaN : indexOf(report), value, end, report.at());
-          } else if (!isUnique && key.mesh().equals(node.mesh())) {
-            alert.addOfOtherGroup(node, report.at());
+            double index = hasRuns() ? Double.NaN : indexOf(report);
+            alert.add(node.name(), keyOf(report), index, value, end, report.at());
+          } else if (invariant.type() != InvariantType.UNIQUE && key.mesh().equals(node.mesh())) {
+            alert.addOfOtherGroup(node.name(), report.at());
           }
         });
   }
@@ -165,9 +207,8 @@ public final class InvariantRule implements SpanRule {
   private List<Criterion> criteriaOf(Comparison.Violation violation) {
     if (invariant.type() == InvariantType.NEVER_DECREASES) {
       ReportedValue peak = violation.values().get(0);
-      String number = "" + Attributes.number(new AttributeValue.StringValue(peak.value()));
-      return List.of(
-          new Criterion(peak.node().name(), nameOfPeak(violation.example()), number, false));
+      String name = nameOfPeak(violation.example());
+      return List.of(new Criterion(peak.node().name(), name, peak.value(), false));
     }
     double index = hasRuns() ? Double.NaN : indexOf(violation.example());
     ComparedGroup group = violation.group();
@@ -181,16 +222,13 @@ public final class InvariantRule implements SpanRule {
         .toList();
   }
 
-  private ComparedGroup groupOf(String name, Node node, long now) {
+  private FindingKey findingKeyOf(SpanReport report) {
+    String name = textOf(report.get(invariant.group()));
     List<Subject> subjects =
         name.isEmpty()
             ? List.of(Subject.Whole.MESH)
             : List.of(Subject.Whole.MESH, new Subject.OfGroup(name));
-    FindingKey key = new FindingKey(node.mesh(), kind.name(), subjects);
-    if (!name.isEmpty() && groups.get(key) != null && groups.get(key).hasEnded(now)) {
-      groups.put(key, new ComparedGroup(key, groups.get(key), onDropped), now);
-    }
-    return groups.getOrAdd(key, any -> new ComparedGroup(key, null, onDropped), now);
+    return new FindingKey(report.node().mesh(), kind.name(), subjects);
   }
 
   /** A short text that tells values apart; "" for none. The order of a list does not count. */
@@ -227,7 +265,7 @@ public final class InvariantRule implements SpanRule {
       return Health.UNKNOWN;
     }
     FindingKey key = open.findingKey();
-    Agreements alert = alerts.computeIfAbsent(key, any -> new Agreements(nodes, now));
+    Agreements alert = alerts.computeIfAbsent(key, any -> new Agreements(nodes, key.mesh(), now));
     alert.setClaims(claims, now);
     ComparedGroup group = groups.get(key);
     if (group != null && !invariant.members().isEmpty()) {
@@ -237,8 +275,8 @@ public final class InvariantRule implements SpanRule {
           .forEach(group.memberships::addOfAlert);
     }
     return invariant.type() == InvariantType.UNIQUE
-        ? alert.ofUnique(open, now)
-        : alert.ofConverging(open, reporter.limits(key), invariant.members().isEmpty(), now);
+        ? alert.ofUnique(open.since(), now)
+        : alert.ofConverging(reporter.limits(key), invariant.members().isEmpty(), now);
   }
 
   /** An alert of the last release, or of a rule that has changed since, has only its evidence. */
@@ -259,7 +297,7 @@ public final class InvariantRule implements SpanRule {
   @Override
   public Stream<BlindSpot> blindSpots() {
     return groups.values().stream()
-        .filter(each -> each.unknownKeyAt > evaluatedAt - UNKNOWN_KEY_SHOWN_FOR)
+        .filter(each -> each.unknownKeyAt > Math.max(NEVER, evaluatedAt - memory.blindSpotNanos()))
         .limit(1)
         .map(any -> BlindSpot.ofHashes(kind.name(), invariant.attribute()));
   }

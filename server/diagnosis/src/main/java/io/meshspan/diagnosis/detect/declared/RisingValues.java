@@ -36,10 +36,10 @@ final class RisingValues implements Comparison {
     long usedAt;
   }
 
-  RisingValues(String kind, Invariant invariant, Runnable onDropped) {
+  RisingValues(String kind, Invariant invariant, int maxKeys, Runnable onDropped) {
     this.kind = kind;
     this.invariant = invariant;
-    this.peaks = new BoundedMap<>(MAX_KEYS, each -> each.usedAt, onDropped);
+    this.peaks = new BoundedMap<>(maxKeys, each -> each.usedAt, onDropped);
   }
 
   @Override

@@ -23,6 +23,7 @@ final class UniqueValues implements Comparison {
   private static final int MAX_SENDERS = 8;
 
   private final Reporter reporter;
+  private final int maxKeys;
   private final BoundedMap<Key, List<Side>> byKey;
   private final Map<Key, Conflict> conflicts = new LinkedHashMap<>();
 
@@ -61,9 +62,10 @@ final class UniqueValues implements Comparison {
     }
   }
 
-  UniqueValues(Reporter reporter, Runnable onDropped) {
+  UniqueValues(Reporter reporter, int maxKeys, Runnable onDropped) {
     this.reporter = reporter;
-    this.byKey = new BoundedMap<>(MAX_KEYS, sides -> sides.get(sides.size() - 1).lastAt, onDropped);
+    this.maxKeys = maxKeys;
+    this.byKey = new BoundedMap<>(maxKeys, sides -> sides.get(sides.size() - 1).lastAt, onDropped);
   }
 
   @Override
@@ -96,7 +98,7 @@ final class UniqueValues implements Comparison {
                   ? isRepeated
                   : sides.size() == 2
                       || sides.stream().anyMatch(it -> contradict(key.group(), side, it)));
-      if (isNews && reporter.admits(conflicts.size(), MAX_KEYS)) {
+      if (isNews && reporter.admits(conflicts.size(), maxKeys)) {
         long since = conflicts.containsKey(key) ? conflicts.get(key).since() : value.end();
         conflicts.put(key, new Conflict(sides, report, since, value.at()));
       }
