@@ -136,32 +136,48 @@ final class FaultInsideIT {
     awaitSpan("dao.quorum_check", span -> tag(span, "dao.quorum.reached").equals("true"));
   }
 
+  /** One fault at a time, each on another node, so that no finding can stand in for another. */
   private void nodesThatDisagreeAreFound() throws Exception {
-    Map<FaultKind, String> findings =
-        Map.of(
-            FaultKind.SKIPPED_WRITE, "diverged-replica",
-            FaultKind.FORGED_PROOF, "invalid-proof",
-            FaultKind.STALE_MODEL, "stale-model");
-    assertThat(openKinds()).doesNotContainAnyElementsOf(findings.values());
-    List<Integer> faults = findings.keySet().stream().map(kind -> begin(kind, "node-2")).toList();
-    await()
-        .atMost(PATIENCE)
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(() -> assertThat(openKinds()).containsAll(findings.values()));
-    faults.forEach(this::end);
-    await()
-        .atMost(LONG) // diverged-replica stays open for five minutes
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> assertThat(openKinds()).doesNotContainAnyElementsOf(findings.values()));
+    isFoundAndResolved(
+        FaultKind.SKIPPED_WRITE, "node-1", "diverged-replica", it -> isAlone("node-1", it));
+    isFoundAndResolved(FaultKind.STALE_MODEL, "node-3", "stale-model", it -> isAlone("node-3", it));
+    JsonNode forged =
+        isFoundAndResolved(FaultKind.FORGED_PROOF, "node-2", "invalid-proof", any -> true);
+    JsonNode trace = api.get("/api/traces/" + forged.path("traces").path(0).asText());
+    assertThat(trace.findValuesAsText("serviceName")).contains("node-2");
   }
 
-  private List<String> openKinds() throws IOException, InterruptedException {
+  private static boolean isAlone(String node, JsonNode finding) {
+    return finding.path("sentence").asText().contains("; " + node + " reports ");
+  }
+
+  private JsonNode isFoundAndResolved(
+      FaultKind fault, String node, String kind, Predicate<JsonNode> namesTheNode)
+      throws Exception {
+    assertThat(findings(kind)).allMatch(each -> each.hasNonNull("until"));
+    int number = begin(fault, node);
+    JsonNode found = awaitFinding(kind, namesTheNode.and(it -> !it.hasNonNull("until")), PATIENCE);
+    end(number);
+    JsonNode ended =
+        awaitFinding(
+            kind, it -> it.get("id").equals(found.get("id")) && it.hasNonNull("until"), LONG);
+    assertThat(ended.hasNonNull("noDataSince")).as("%s closed without data", kind).isFalse();
+    return found;
+  }
+
+  private JsonNode awaitFinding(String kind, Predicate<JsonNode> isMeant, Duration limit) {
+    return await(kind)
+        .atMost(limit)
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> findings(kind).stream().filter(isMeant).findFirst(), Optional::isPresent)
+        .orElseThrow();
+  }
+
+  private List<JsonNode> findings(String kind) throws IOException, InterruptedException {
     return api.get("/api/meshspan/findings")
         .path("findings")
         .valueStream()
-        .filter(each -> each.path("state").asText().equals("open"))
-        .map(each -> each.path("kind").asText())
+        .filter(each -> each.path("kind").asText().equals(kind))
         .toList();
   }
 
