@@ -225,6 +225,80 @@ final class FamilyCommandsTest {
       delimiter = '|',
       textBlock =
           """
+      unique: dht.result, per: dht.key        | 0 |
+      unique: dht.reslt, per: dht.key         | 1 | no span probe with a value of dht.reslt and dht.key
+      unique: dht.result, per: dht.kye        | 1 | no span probe with a value of dht.result and dht.kye
+      unique: dht.key, attribute: kind, is: a | 1 | no span probe with a value of dht.key
+      attribute: size, above: 9               | 1 | no span probe with a value of size
+      attribute: error.type, is: timeout      | 0 |
+      """)
+  void aRuleThatHasComparedNothingIsNotTested(String evidence, int exitCode, String error)
+      throws IOException {
+    String rule = "rules: [{kind: own, sentence: A., evidence: {span: probe, %s}}]";
+
+    CommandOutput output =
+        CommandOutput.of(
+            "findings",
+            "--diagnosis-settings=" + file("settings.yaml", rule.formatted(evidence)),
+            "--expect-no=own",
+            file("spans.json", lookup(0, 5, "found").replace("dht.lookup", "probe")));
+
+    assertThat(output.exitCode()).as(output.text()).isEqualTo(exitCode);
+    assertThat(output.err()).contains(error == null ? "" : error);
+  }
+
+  private static String commit(int number, int node, int index, String hash) {
+    long start = 1_700_000_000_000L + 10L * number;
+    return LOOKUP
+        .formatted(node, 1 + number, start, start + 1, hash)
+        .replace("dht.lookup", "raft.commit")
+        .replace("\"kind\": 2", "\"kind\": 1")
+        .replace("dht.result", "raft.state.hash")
+        .replace("dht.key", "raft.commit.index")
+        .replace("\"stringValue\": \"key-7\"", "\"intValue\": " + index);
+  }
+
+  @Test
+  void aViolationIsFoundHoweverManyKeysLieBetweenItsSpans() throws IOException {
+    String commits =
+        IntStream.range(0, 12_000)
+            .mapToObj(i -> commit(i, 1, i, "a"))
+            .collect(Collectors.joining());
+    String spans = file("spans.json", commits + commit(12_000, 2, 5, "b"));
+
+    CommandOutput lint = CommandOutput.of("lint", spans);
+    CommandOutput test = CommandOutput.of("findings", "--expect-no=diverged-replica", spans);
+
+    assertThat(List.of(lint, test))
+        .allSatisfy(
+            each -> {
+              assertThat(each.text()).contains("different states at index 5");
+              assertThat(each.exitCode()).isEqualTo(1);
+            });
+  }
+
+  @Test
+  void hashesThatCouldNotBeComparedFailAlsoLongBeforeTheFilesEnd() throws IOException {
+    String spans =
+        file(
+            "spans.json",
+            commit(0, 1, 5, "hmac:01")
+                + commit(1, 2, 5, "hmac:02")
+                + commit(90_000, 1, 6, "hmac:03"));
+
+    CommandOutput lint = CommandOutput.of("lint", spans);
+    CommandOutput test = CommandOutput.of("findings", "--expect-no=diverged-replica", spans);
+
+    assertThat(lint.out()).contains("cannot compare the hashes");
+    assertThat(test.err()).contains("diverged-replica was not tested", "cannot compare the hashes");
+    assertThat(List.of(lint.exitCode(), test.exitCode())).containsOnly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
       above: 20 | dht.hops | 0 | ok, 4 rules of your own
       above: 2s | dht.hops | 1 | above: 2s does not suit dht.hops
       above: 20 | dht.hpos | 1 | settings.yaml: line 4: unknown attribute "dht.hpos"; did you mean dht.hops?
