@@ -249,6 +249,33 @@ final class NodeFaultsTest {
   }
 
   @Test
+  void clientsThatReachBothSidesAreNoPartOfAPartition() {
+    scene.gossip(ALL, 0, 60);
+    scene.gossip(WITHOUT_OSLO, 60, 120);
+    for (String server : ALL) {
+      scene.gossip(List.of("client", server), 0, 150);
+      for (int second = 0; second < 150; second++) {
+        scene.span(server, "ledger.status", second).add();
+      }
+    }
+    scene.losesLinks("oslo", 61, "bern", "lima");
+    scene.gossip(ALL, 120, 150);
+    for (String peer : List.of("bern", "lima")) {
+      scene
+          .span("oslo", "mesh.link_change", 121)
+          .with("mesh.peer.id", peer)
+          .with("mesh.link.state", "up")
+          .add();
+    }
+
+    List<Finding> found = scene.findings();
+
+    assertThat(names(found)).containsExactly("partition oslo");
+    assertThat(found.get(0).report().sentence()).contains("bern").doesNotContain("client");
+    assertThat(seconds(found.get(0).until().orElseThrow())).isBetween(120.0, 123.0);
+  }
+
+  @Test
   void aPartitionLastsAcrossARestartOfTheBackendUntilItHeals() {
     scene.gossip(ALL, 0, 60);
     scene.gossip(WITHOUT_OSLO, 60, 300);

@@ -184,8 +184,13 @@ public final class PartitionRule implements Rule {
   }
 
   private void findSplits(Set<Node> members, Map<NodePair, ContactFailure> failures, long now) {
+    // Clients may still reach both sides of a partition between servers.
+    boolean isOfServers =
+        failures.keySet().stream()
+            .allMatch(it -> it.low().reportsStatus() && it.high().reportsStatus());
     List<Node> running =
         members.stream()
+            .filter(node -> node.reportsStatus() || !isOfServers)
             .filter(
                 node ->
                     node.isUp() && splits.stream().noneMatch(each -> each.group().contains(node)))

@@ -480,6 +480,11 @@ public final class Node {
     return lastSpan != null;
   }
 
+  /** Whether it reports a protocol's state, as servers do and their clients do not. */
+  public boolean reportsStatus() {
+    return reportsStatus;
+  }
+
   void onStatus() {
     reportsStatus = true;
   }

@@ -36,6 +36,16 @@ export function withState(heard, open) {
 }
 
 /**
+ * A partition's subjects are one side. Its criteria name the other, which lacks the clients.
+ * @param {import('../model/incidents.js').Finding} finding @param {string} one @param {string} other
+ */
+function separates({kind, subjects, criteria = [], mesh}, one, other) {
+  const side = criteria.flatMap(({name, node}) => (name === 'contact' ? node : []));
+  const isBeyond = side.length > 0 ? side.includes(localName(other, mesh)) : !subjects.includes(other);
+  return kind === 'partition' && subjects.includes(one) && isBeyond;
+}
+
+/**
  * @param {ReturnType<typeof withState>} nodes @param {string[][]} links pairs of names
  * @param {import('../model/incidents.js').Finding[]} open @param {string[]} [route] the nodes that a message passes
  * @param {string[]} [down] links that an end reports as down
@@ -55,9 +65,7 @@ export function meshMap(nodes, links, open, route = [], down = []) {
   const pairs = new Map([...links, ...hops].map(([one, other]) => [linkName(one, other), [one, other]]));
   const lines = [...pairs].map(([name, ends]) => {
     const [from, to] = ends.map(end => places.get(end));
-    const isParted = open.some(
-      ({kind, subjects}) => kind === 'partition' && subjects.includes(ends[0]) !== subjects.includes(ends[1]),
-    );
+    const isParted = open.some(each => separates(each, ends[0], ends[1]) || separates(each, ends[1], ends[0]));
     const isAbout = (/** @type {import('../model/incidents.js').Finding} */ {subjects, mesh}) =>
       subjects.includes(name) ||
       (ends.every(end => end.endsWith(`@${mesh}`)) &&
