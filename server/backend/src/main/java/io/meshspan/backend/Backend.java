@@ -182,7 +182,7 @@ public final class Backend implements AutoCloseable {
               List<Span> spans = LogSpans.without(batch);
               metrics.record(spans);
               addresses.observe(spans);
-              nodes.observe(spans);
+              nodes.observe(spans, scheduler.now());
               lint.observe(spans);
               diagnosis.onStored(batch);
             });

@@ -4,6 +4,7 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.Pause;
+import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.runtime.ProcessEvent;
 import io.meshspan.query.runtime.ProcessHistory;
 import io.meshspan.store.SpanCursor;
@@ -161,13 +162,16 @@ final class ProcessChanges {
   }
 
   private void reportSilence(Node node) {
-    Optional<Stretch> gap = Stretch.gap(window, node.spans, SILENCE_FACTOR, window.settled);
+    NodeDirectory nodes = scan.queries.nodes();
+    long lag = nodes.lagAt(window.end, nodes.keyOf(nodes.processOf(node.resource), node.nodeId));
+    int settled = window.settled - (int) Math.min(window.steps, lag / window.step);
+    Optional<Stretch> gap = Stretch.gap(window, node.spans, SILENCE_FACTOR, settled);
     if (gap.isEmpty()) {
       return;
     }
     long from = node.lastBefore(gap.get().from());
-    Optional<Long> until = gap.get().until(window);
-    long to = until.orElse(window.end);
+    Optional<Long> until = gap.get().until(window).filter(any -> gap.get().to() < settled);
+    long to = until.orElse(window.end - lag);
     if (!node.isAbsentAt(from + (to - from) / 2, 0) || !node.isAbsentAt(from, 2 * window.step)) {
       String text = "sent no spans for " + Words.duration(to - from) + ", and reported no exit";
       scan.add(ChangeType.SILENT, until.isPresent(), node, from, text).until(until);

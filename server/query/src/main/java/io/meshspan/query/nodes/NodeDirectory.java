@@ -38,6 +38,9 @@ public final class NodeDirectory {
    */
   private static final long TOGETHER = Duration.ofMinutes(15).toNanos();
 
+  /** Exporters vary a node's lag by less. It counts once it has held for twice as long. */
+  private static final long JITTER = Duration.ofSeconds(10).toNanos();
+
   private record InMesh(MeshId mesh, String name) {}
 
   private static final class Node {
@@ -46,11 +49,24 @@ public final class NodeDirectory {
     long first;
     long last;
 
+    // How long after their start its newest spans arrive, and since when that has been so.
+    long lag;
+    long lagSince;
+    boolean isLagSteady;
+
     Node(NodeKey key, String name, long first, long last) {
       this.key = key;
       this.name = new InMesh(key.mesh(), name);
       this.first = first;
       this.last = last;
+    }
+
+    void onNewestSpan(long start, long now) {
+      if (Math.abs(now - start - lag) > JITTER) {
+        lag = now - start;
+        lagSince = now;
+      }
+      isLagSteady = now - lagSince >= 2 * JITTER;
     }
 
     boolean ranWith(long otherFirst, long otherLast) {
@@ -94,9 +110,14 @@ public final class NodeDirectory {
     return process;
   }
 
-  /** Learns the nodes of a batch. Takes the lock once for each run of spans of one node. */
-  @SuppressWarnings("ReferenceEquality") // spans of a batch share their resource
+  /** Learns the nodes of recorded spans. */
   public void observe(List<Span> batch) {
+    observe(batch, 0);
+  }
+
+  /** Learns the nodes of arriving spans. Takes the lock once for each run of spans of one node. */
+  @SuppressWarnings("ReferenceEquality") // spans of a batch share their resource
+  public void observe(List<Span> batch, long now) {
     for (Span span : batch) {
       if (span.name().equals(SpanNames.RUNTIME_STATUS)) {
         addLaunch(Launch.read(SpanFields.of(span)), span.resource());
@@ -121,7 +142,7 @@ public final class NodeDirectory {
         first = Math.min(first, span.startEpochNanos());
         last = Math.max(last, span.startEpochNanos());
       }
-      add(process, nodeId, first, last);
+      add(process, nodeId, first, last, now);
     }
   }
 
@@ -130,7 +151,12 @@ public final class NodeDirectory {
    *
    * @param nodeId that of the spans; "" for none
    */
-  public synchronized void add(ProcessIdentity process, String nodeId, long first, long last) {
+  public void add(ProcessIdentity process, String nodeId, long first, long last) {
+    add(process, nodeId, first, last, 0);
+  }
+
+  private synchronized void add(
+      ProcessIdentity process, String nodeId, long first, long last, long now) {
     if (Math.max(nodeId.length(), lengthOf(process)) > MAX_ID_CHARS) {
       return;
     }
@@ -140,6 +166,9 @@ public final class NodeDirectory {
     NodeKey key = keyOf(process, nodeId);
     Node node = nodes.get(key);
     if (node != null) {
+      if (now != 0 && last > node.last) {
+        node.onNewestSpan(last, now);
+      }
       node.first = Math.min(node.first, first);
       node.last = Math.max(node.last, last);
       return;
@@ -227,6 +256,15 @@ public final class NodeDirectory {
     return process.namesOtherNode(nodeId)
         ? process.key(nodeId)
         : hosted.getOrDefault(process, Optional.empty()).orElseGet(process::key);
+  }
+
+  /**
+   * How long before this time a node's spans end only because its clock is behind, or its export is
+   * always late. 0 for a node that has sent later spans.
+   */
+  public synchronized long lagAt(long time, NodeKey key) {
+    Node node = nodes.get(key);
+    return node != null && node.isLagSteady && node.last < time ? Math.max(0, node.lag) : 0;
   }
 
   /** Whether no other replica of the node's service is known to have run beside it. */

@@ -186,6 +186,35 @@ final class NodeChangesTest {
         .containsExactly("08:05:39.0 silent kv b: sent no spans for 61 s, and reported no exit");
   }
 
+  /** The clock of "kv b" is 40 s behind, and it runs until this second of the backend's. */
+  private void runWithLateClock(int end) {
+    run("kv a");
+    for (int second = 40; second < end; second++) {
+      script.span(second - 40, "kv b", "GET /", "");
+    }
+    script.arrival =
+        span ->
+            span.startEpochNanos()
+                + (span.resource().text("service.instance.id").orElseThrow().equals("b")
+                    ? 40 * Window.SECOND
+                    : 0);
+  }
+
+  @Test
+  void aNodeWhoseClockIsBehindIsNotSilent() {
+    runWithLateClock(Script.END);
+
+    assertThat(script.lines()).isEmpty();
+  }
+
+  @Test
+  void theSilenceOfANodeWhoseClockIsBehindHasItsTrueLength() {
+    runWithLateClock(370);
+
+    assertThat(script.lines())
+        .containsExactly("08:05:29.0 silent kv b: sent no spans for 31 s, and reported no exit");
+  }
+
   @Test
   void anExitExplainsTheSilence() {
     run("kv a");

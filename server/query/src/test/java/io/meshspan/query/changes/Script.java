@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,9 @@ final class Script {
   static final int END = 400;
 
   Duration scanTime = Duration.ofHours(1);
+
+  /** By default, all spans arrive at once, as those of an import do. */
+  ToLongFunction<Span> arrival = any -> nanos(END);
 
   private final List<SpanBuilder> spans = new ArrayList<>();
 
@@ -91,7 +95,7 @@ final class Script {
       List<Span> all = spans.stream().map(SpanBuilder::build).toList();
       var unused = store.append(all);
       QueryService queries = QueryService.of(store).withScanTime(scanTime);
-      queries.nodes().observe(all);
+      all.forEach(it -> queries.nodes().observe(List.of(it), arrival.applyAsLong(it)));
       TimeRange range = new TimeRange(nanos(START), nanos(END));
       return ChangeReport.of(queries, range, service, incidents);
     }
