@@ -272,8 +272,8 @@ public final class FindingText {
   }
 
   static String length(JsonNode since, JsonNode until) {
-    return Math.round((double) Duration.between(instant(since), instant(until)).toMillis() / 1e3)
-        + " s";
+    long millis = Duration.between(instant(since), instant(until)).toMillis();
+    return (millis < 10_000 ? millis + 500 : millis) / 1000 + " s"; // rounded as in the sentences
   }
 
   /** For example {@code Node crashed: oslo}. */

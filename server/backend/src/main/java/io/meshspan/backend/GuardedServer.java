@@ -10,6 +10,7 @@ import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.SessionProtocol;
 import com.linecorp.armeria.common.util.BlockingTaskExecutor;
+import com.linecorp.armeria.server.RequestTimeoutException;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerErrorHandler;
@@ -129,12 +130,16 @@ final class GuardedServer {
         HttpStatus status,
         String description,
         Throwable cause) {
+      String reason =
+          cause instanceof RequestTimeoutException
+              ? ": the request timed out. The backend may be busy; retry, or choose a shorter time range."
+              : "";
       return AggregatedHttpResponse.of(
           ResponseHeaders.builder(status)
               .contentType(MediaType.PLAIN_TEXT_UTF_8)
               .add(HttpHeaderNames.X_CONTENT_TYPE_OPTIONS, "nosniff")
               .build(),
-          HttpData.ofUtf8(status + "\n"));
+          HttpData.ofUtf8(status + reason + "\n"));
     }
   }
 }

@@ -63,6 +63,24 @@ final class ListenersTest {
   }
 
   @Test
+  void aRequestThatTimesOutSaysSo() throws Exception {
+    HttpService hanging =
+        (context, request) -> {
+          context.setRequestTimeoutMillis(1);
+          return HttpResponse.streaming();
+        };
+    try (Listeners listeners = new Listeners(Access.onLoopback(), false)) {
+      int port =
+          listeners.open(
+              ServerSpec.forQueries(
+                  0, "answers", AllowedRoutes.QUERIES, at -> at.service("/", hanging)));
+
+      assertThat(HttpClient.newHttpClient().send(request(port), BodyHandlers.ofString()).body())
+          .startsWith("503 Service Unavailable: the request timed out.");
+    }
+  }
+
+  @Test
   void closingWaitsForAPendingRequest() throws Exception {
     CompletableFuture<Void> arrived = new CompletableFuture<>();
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();

@@ -2,6 +2,8 @@ package io.meshspan.backend.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +53,23 @@ class NavigationTest {
     person.types("input[name=time]", "2020-01-01");
 
     person.sees("Overview Incidents Changes Traces Ingest");
+  }
+
+  @Test
+  void theViewsAreOfferedBeforeTheBackendHasCountedTheirData() {
+    person.sees("Changes Brokers Topics Consumers Services Traces");
+
+    chromium
+        .driver()
+        .executeCdpCommand(
+            "Fetch.enable",
+            Map.of("patterns", List.of(Map.of("urlPattern", "*/api/meshspan/names*"))));
+    try {
+      person.opens("/health");
+      person.sees("Changes Brokers Topics Consumers Services Traces");
+    } finally {
+      chromium.driver().executeCdpCommand("Fetch.disable", Map.of());
+    }
   }
 
   @ParameterizedTest

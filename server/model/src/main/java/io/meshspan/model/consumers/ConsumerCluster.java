@@ -127,22 +127,22 @@ public final class ConsumerCluster {
   public List<TopicLoad> topics(long now) {
     List<TopicLoad> topics = new ArrayList<>();
     logs.values().stream()
-        .filter(each -> now - each.latest().at() <= CURRENT_NANOS)
         .collect(
             Collectors.groupingBy(
                 each -> LogStatus.topicOf(each.latest().partition()),
                 TreeMap::new,
                 Collectors.toList()))
         .forEach(
-            (topic, partitions) -> {
+            (topic, all) -> {
+              // A partition without a leader is not reported, but still exists.
+              List<PartitionLog> led =
+                  all.stream().filter(it -> now - it.latest().at() <= CURRENT_NANOS).toList();
               SortedMap<String, Integer> leaders = new TreeMap<>();
-              partitions.forEach(each -> leaders.merge(each.latest().leader(), 1, Integer::sum));
-              topics.add(
-                  new TopicLoad(
-                      topic,
-                      partitions.size(),
-                      partitions.stream().mapToDouble(PartitionLog::rate).sum(),
-                      leaders));
+              led.forEach(each -> leaders.merge(each.latest().leader(), 1, Integer::sum));
+              double rate = led.stream().mapToDouble(PartitionLog::rate).sum();
+              if (!led.isEmpty()) {
+                topics.add(new TopicLoad(topic, all.size(), rate, leaders));
+              }
             });
     return topics;
   }

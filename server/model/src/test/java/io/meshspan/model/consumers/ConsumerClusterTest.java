@@ -54,6 +54,21 @@ final class ConsumerClusterTest {
   }
 
   @Test
+  void aPartitionWhoseLeaderIsGoneStillCountsForItsTopic() {
+    cluster.add(new LogStatus(SECOND, "b2", "orders-1", 0, 5, 5, 5));
+    log(200, "b1", 10);
+
+    assertThat(cluster.topics(200 * SECOND))
+        .singleElement()
+        .satisfies(
+            topic -> {
+              assertThat(topic.partitions()).isEqualTo(2);
+              assertThat(topic.partitionsByLeader()).containsOnlyKeys("b1");
+            });
+    assertThat(cluster.topics(400 * SECOND)).isEmpty();
+  }
+
+  @Test
   void theLagInTimeIsTheAgeOfTheOldestUnreadRecordWhateverTheRates() {
     Random random = new Random(Long.getLong("test.seed", 7));
     long[] ends = new long[7_201];

@@ -92,7 +92,8 @@ public final class NodeMessages {
   void add(SpanCursor span, SpanFields fields) {
     long at = span.startEpochNanos();
     MessageReport report = MessageReport.read(at, fields);
-    if (sums.size() >= MAX_MESSAGES && !sums.containsKey(report.id())) {
+    if (report.lastAt() < range.startEpochNanos() // a report follows its events by seconds
+        || (sums.size() >= MAX_MESSAGES && !sums.containsKey(report.id()))) {
       return;
     }
     Sum sum = sums.computeIfAbsent(report.id(), any -> new Sum());
@@ -107,8 +108,7 @@ public final class NodeMessages {
       sum.stackAt = at;
     }
     long step = (range.endEpochNanos() - range.startEpochNanos()) / STEPS + 1;
-    sum.counts[(int) (Math.max(0, report.lastAt() - range.startEpochNanos()) / step)] +=
-        report.count();
+    sum.counts[(int) ((report.lastAt() - range.startEpochNanos()) / step)] += report.count();
     long uptime = fields.nanos(AttributeNames.RUNTIME_UPTIME);
     long startedAt = uptime < 0 ? 0 : at - uptime + Launch.STARTING;
     sum.firstAt = Math.min(sum.firstAt, report.firstAt());

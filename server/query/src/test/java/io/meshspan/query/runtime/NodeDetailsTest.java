@@ -135,6 +135,14 @@ final class NodeDetailsTest {
     assertThat(messages.get(0).counts()).startsWith(2L, 0L, 2L, 0L);
   }
 
+  @Test
+  void aMessageThatWasLastLoggedBeforeTheRangeIsLeftOut() {
+    message(5, "earlier", 20, 20, "runtime.message.idle_time=20");
+    message(5, "within", 20, 20, "runtime.message.idle_time=2");
+
+    assertThat(node("db-2").messages()).map(NodeMessages.Message::id).containsExactly("within");
+  }
+
   private void report(int second, Resource process, String span, String attributes) {
     stored.add(second, process, span, (" " + attributes).replace(" ", " " + span + "."));
   }

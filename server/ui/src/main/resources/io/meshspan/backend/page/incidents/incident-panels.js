@@ -63,6 +63,7 @@ export function answerPanel(incident, producerImpact, fullView) {
                 cause.about.flatMap(({type, names}) => (type === 'mesh' ? [] : names)),
               )}
             </p>
+            ${incident.isOpen ? '' : html`<p class="muted small">As reported while the incident was open.</p>`}
             <evidence-stack .evidence=${withStacks}></evidence-stack>`,
         ],
         'cause',

@@ -53,10 +53,7 @@ export const viewOf = ({range, cluster}, path, more) => pathTo(path, {...more, .
 
 /** @param {Facts} facts @returns {Box[]} */
 export function boxesOf(facts) {
-  const marks = marksOf(
-    facts.open.map(finding => ({...finding, until: null})),
-    ({about}) => about.map(({type, names}) => keyOf(type, names.join('--'))),
-  );
+  const marks = marksOf(facts.open, ({about}) => about.map(({type, names}) => keyOf(type, names.join('--'))));
   return [producers, clients, topics, servers, faults, consumerGroups]
     .flatMap(part => part(facts))
     .map(box => {

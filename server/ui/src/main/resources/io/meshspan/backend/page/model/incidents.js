@@ -24,6 +24,7 @@ import {pathTo} from './route.js';
  * @property {Note[]} [notes]
  * @property {string[]} traces
  * @property {Evidence[]} evidence
+ * @property {Array<{node: string, name: string}>} [criteria] what must recover
  * @property {string} [silencedBy] the ID of a silence
  * @property {number} incident
  * @property {number | null} cause
@@ -59,9 +60,11 @@ import {pathTo} from './route.js';
  * @property {boolean} isSilenced whether it is open and none of its open findings sends alerts
  */
 
+/** From 0 for a hint to 2. @param {Finding} finding */
+export const severityOf = ({severity = 'info'}) => ['info', 'warning', 'critical'].indexOf(severity);
+
 /** Resolved incidents stay in the order of time, but ahead of hints. @param {Incident} incident */
-const urgencyOf = ({isOpen, cause}) =>
-  Math.min(isOpen ? 2 : 1, ['info', 'warning', 'critical'].indexOf(cause.severity));
+const urgencyOf = ({isOpen, cause}) => Math.min(isOpen ? 2 : 1, severityOf(cause));
 
 /** Open incidents first, by severity, then silenced ones, each newest first. @param {Finding[]} findings oldest first @returns {Incident[]} */
 export function incidents(findings) {
@@ -132,11 +135,11 @@ const endOf = ({until}) => (until === null ? Infinity : Date.parse(until));
 /** @param {Lasted} one @param {Lasted} other */
 export const overlap = (one, other) => Date.parse(one.since) <= endOf(other) && Date.parse(other.since) <= endOf(one);
 
-/** @param {number} millis */
+/** From 10 s it rounds down, as the backend's sentences do. @param {number} millis */
 function roughly(millis) {
-  const seconds = Math.max(0, Math.round(millis / 1000));
+  const seconds = millis < 10_000 ? Math.max(0, Math.round(millis / 1000)) : Math.floor(millis / 1000);
   if (seconds < 120) return `${seconds} s`;
-  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
+  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
 }
 
 /** The time of day, with the date unless it is today. @param {string} time in RFC 3339 @param {number} nowMillis */

@@ -92,6 +92,13 @@ export function stateOf(node, own, faults, end) {
   return faults.some(each => isOpenAt(each, end)) ? 'Degraded' : 'Up';
 }
 
+/** A killed process reports nothing, so until its restart only a finding shows the crash. @param {Node} node @param {Finding[]} own */
+export function crashesOf({events}, own) {
+  const reported = events.filter(each => ['failure', 'start_after_crash'].includes(each.type));
+  const last = Math.max(...reported.map(each => millis(each.atUnixNano)));
+  return reported.length + Number(own.some(each => each.kind === 'kill' && Date.parse(each.since) > last + 5000));
+}
+
 /** @param {string} text */
 export const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -1,6 +1,6 @@
 // @ts-check
 // Which services and dependencies a finding is about.
-import {incidents} from './incidents.js';
+import {incidents, severityOf} from './incidents.js';
 import {localName} from './meshes.js';
 
 /**
@@ -18,6 +18,9 @@ export const strengthOf = mark => (mark ? ROLES.indexOf(mark.role) + 1 : 0);
 
 /** @param {Finding} finding @returns {Role} */
 const roleOf = ({silencedBy, cause}) => (silencedBy ? 'silenced' : cause === null ? 'cause' : 'affected');
+
+/** By severity, and a crash before other faults. @param {Finding} finding */
+const weightOf = finding => 2 * severityOf(finding) + Number(finding.kind === 'kill');
 
 /** The services and dependencies that a finding names, without their mesh. @param {Finding} finding */
 export const servicesOf = ({about}) =>
@@ -54,7 +57,7 @@ export function concerned(finding, boxes, processes) {
 }
 
 /**
- * The strongest open finding about each name.
+ * The strongest of these findings about each name. Of equal roles, the most severe counts.
  * @param {Finding[]} findings
  * @param {(finding: Finding) => string[]} namesOf
  * @param {(finding: Finding) => string[]} [affectedBy] names that suffer from a finding, and have none of their own
@@ -62,7 +65,7 @@ export function concerned(finding, boxes, processes) {
 export function marksOf(findings, namesOf, affectedBy = () => []) {
   /** @type {Map<string, Mark>} */
   const marks = new Map();
-  for (const finding of findings.filter(({until}) => until === null)) {
+  for (const finding of findings.toSorted((a, b) => weightOf(b) - weightOf(a))) {
     /** @param {string[]} names @param {Mark} mark */
     const add = (names, mark) => {
       for (const name of names) if (strengthOf(mark) > strengthOf(marks.get(name))) marks.set(name, mark);

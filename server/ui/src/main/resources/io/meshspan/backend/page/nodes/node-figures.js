@@ -1,6 +1,6 @@
 // @ts-check
 // The key figures of a node.
-import {amount, isNearlyFull, lastSeen, typeOf} from '../model/node-details.js';
+import {amount, crashesOf, isNearlyFull, lastSeen, typeOf} from '../model/node-details.js';
 import {shareText} from '../model/services.js';
 import {figure, millis, sum} from '../model/sums.js';
 import {ago, shortTime} from '../model/time.js';
@@ -15,18 +15,22 @@ const USES = Object.freeze({processors: 'CPU', heap: 'Heap after GC', volume: 'D
 
 /**
  * @param {Node} node
- * @param {{isUp: boolean, at?: number, partitions?: Partitions}} now the last readings of a node that is not up are
- *   left out, since they would look current; `at` is the end of a time range that ends now
+ * @param {{isUp: boolean, at?: number, partitions?: Partitions, own: import('../model/incidents.js').Finding[]}} now
+ *   the last readings of a node that is not up are left out, since they would look current; `at` is the end of a time range that ends now
  */
-export function nodeFigures(node, {isUp, at, partitions}) {
-  const {events, messages} = node;
-  const crashes = events.filter(each => ['failure', 'start_after_crash'].includes(each.type)).length;
+export function nodeFigures(node, {isUp, at, partitions, own}) {
+  const {messages} = node;
+  const crashes = crashesOf(node, own);
   const logged = (/** @type {string} */ level) => sum(messages, each => (each.level === level ? each.count : 0));
   const seen = lastSeen(node);
   return stats([
     ...(isUp && partitions ? partitionFigures(partitions) : []),
     ...(isUp ? Object.entries(USES).map(([type, label]) => useFigure(node, type, label)) : []),
-    node.reportsEvidence && {label: 'Crashes', value: figure(crashes), tone: crashes > 0 ? 'warn' : ''},
+    (node.reportsEvidence || crashes > 0) && {
+      label: 'Crashes',
+      value: figure(crashes),
+      tone: crashes > 0 ? 'warn' : '',
+    },
     node.reportsEvidence && {label: 'Errors logged', value: figure(logged('error'))},
     node.reportsEvidence && {label: 'Warnings logged', value: figure(logged('warn'))},
     {

@@ -212,6 +212,7 @@ class NodeView extends LitElement {
       isUp,
       at: isFixed(this.state) ? undefined : frame.to,
       partitions: this.broker.value?.partitions,
+      own: (this.findings.value ?? []).filter(each => isAbout(each, node, this.state.name)),
     })}
     ${cuts(node)} ${troublePanels(node, true)} ${resourceCharts(node, frame)} ${troublePanels(node, false)}
     ${detailPanels(node)} ${withoutAgent(node)}`;

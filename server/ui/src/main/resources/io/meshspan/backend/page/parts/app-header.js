@@ -5,6 +5,7 @@ import {VIEWS, entryOf} from '../views.js';
 import {base, send} from './base.js';
 import './find-box.js';
 import {Loader} from './loader.js';
+import {prefer, preference} from './preferences.js';
 import {badge} from './stats.js';
 import {currentTheme, switchTheme} from './theme.js';
 import {pathTo} from '../model/route.js';
@@ -174,6 +175,7 @@ class AppHeader extends LitElement {
   }
 
   updated() {
+    prefer('types', this.types);
     this.markTitle();
   }
 
@@ -183,10 +185,20 @@ class AppHeader extends LitElement {
     return view.path === this.view?.parent ? 'true' : nothing;
   }
 
+  /** What has data. Counting may take seconds, and until then the last page's answer stands in. */
+  get types() {
+    const counts = this.names.value?.counts;
+    return counts
+      ? Object.keys(counts)
+          .filter(type => counts[type] > 0)
+          .join(' ')
+      : (preference('types') ?? '');
+  }
+
   /** @param {import('../views.js').View} view */
   isOffered(view) {
-    const {value, error} = this.names;
-    const hasData = (/** @type {string} */ type) => (value ? value.counts[type] > 0 : error);
+    const hasData = (/** @type {string} */ type) =>
+      (this.names.error && !this.names.value) || this.types.split(' ').includes(type);
     return !view.parent && (!view.needs || this.current(view) !== nothing || hasData(view.needs));
   }
 

@@ -29,7 +29,7 @@ export async function loadMarkedMap(within, signal, {isPast, showsNodes, trends}
   const inCluster = (/** @type {typeof marked[0]} */ finding) =>
     concernedInCluster(finding, graph.nodes, clusters, registry);
   const marks = marksOf(
-    marked.map(finding => ({...finding, until: null})),
+    marked,
     finding => [...concerned(finding, graph.nodes, processes), ...inCluster(finding).subjects],
     finding => inCluster(finding).affected,
   );
