@@ -1,6 +1,7 @@
 package io.meshspan.backend.family;
 
 import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.diagnosis.support.Times;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -24,6 +25,9 @@ final class LintLog {
 
   /** Senders choose the names, so their length must not decide how much memory this takes. */
   private static final int MAX_TEXT = 300;
+
+  private static final String WRONG_UNIT =
+      "spans are dated 1970; write their times in nanoseconds (Zipkin and Jaeger: microseconds)";
 
   private final Families families;
   private final boolean allowsUndeclared;
@@ -70,6 +74,14 @@ final class LintLog {
           1,
           now);
     }
+    if (hasWrongUnit(span.startEpochNanos())) {
+      add(span, new Violation(Violation.Type.CLOCK, "unit", () -> WRONG_UNIT), 1, now);
+    }
+  }
+
+  /** A time in seconds, milliseconds or microseconds falls into 1970 if read as nanoseconds. */
+  static boolean hasWrongUnit(long epochNanos) {
+    return epochNanos < 365 * Times.DAY;
   }
 
   /** Reports the clock of a span's sender, which has dated this number of spans. */

@@ -37,28 +37,17 @@ public final class LiveLint {
       while (next < batch.size() && batch.get(next).resource().equals(newest.resource())) {
         Span span = batch.get(next++);
         log.check(span, now);
+        if (timeOf(span) - now > MAX_AHEAD) {
+          String ahead = Times.text(timeOf(span) - now);
+          log.addClock(span, 1, "its clock is at least " + ahead + " ahead of the backend's", now);
+        }
         newest = timeOf(span) > timeOf(newest) ? span : newest;
       }
-      checkClock(newest, next - first, now);
-    }
-  }
-
-  private void checkClock(Span newest, int spans, long now) {
-    long ahead = timeOf(newest) - now;
-    if (ahead > MAX_AHEAD) {
-      log.addClock(
-          newest,
-          spans,
-          "its clock is at least " + Times.text(ahead) + " ahead of the backend's",
-          now);
-    } else if (-ahead > MAX_BEHIND) {
-      log.addClock(
-          newest,
-          spans,
-          "spans arrive "
-              + Times.text(-ahead)
-              + " late: a clock that is behind, a backlog or an import",
-          now);
+      long late = now - timeOf(newest);
+      if (late > MAX_BEHIND && !LintLog.hasWrongUnit(newest.startEpochNanos())) {
+        String causes = " late: a clock that is behind, a backlog or an import";
+        log.addClock(newest, next - first, "spans arrive " + Times.text(late) + causes, now);
+      }
     }
   }
 

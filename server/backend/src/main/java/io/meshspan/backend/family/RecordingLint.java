@@ -20,11 +20,6 @@ import java.util.stream.Stream;
  * clocks are compared through the calls between processes. Not thread-safe.
  */
 public final class RecordingLint {
-  /**
-   * A time in seconds, milliseconds or microseconds falls into 1970 if it is read as nanoseconds.
-   */
-  private static final long END_OF_1970 = 365 * Times.DAY;
-
   private final LintLog log;
   private final long now;
   private final RecordedInvariants invariants;
@@ -69,8 +64,8 @@ public final class RecordingLint {
   }
 
   private Optional<String> clockProblem(long newest, long offset) {
-    if (newest < END_OF_1970) {
-      return Optional.of("spans are dated 1970; check the unit of their times");
+    if (LintLog.hasWrongUnit(newest)) {
+      return Optional.empty(); // reported for each span
     }
     if (offset != 0) {
       return Optional.of(

@@ -117,6 +117,26 @@ final class LintTest {
   }
 
   @Test
+  void onlyTheSpansWithAWrongTimeCount() {
+    long millis = now.toEpochMilli();
+    lint.observe(
+        List.of(
+            span("a", "a", 0).build(),
+            span("a", "a", 40 * 24 * HOUR).build(),
+            span("a", "a", 0).times(millis, millis + 5).build(),
+            span("a", "a", 0).build(),
+            span("b", "a", 0).times(millis, millis + 5).build()));
+
+    assertThat(lint.report().problems())
+        .extracting(
+            each -> each.service() + each.spanCount() + " " + each.message().split(";", 2)[0])
+        .containsExactly(
+            "a1 its clock is at least 40 days ahead of the backend's",
+            "a1 spans are dated 1970",
+            "b1 spans are dated 1970");
+  }
+
+  @Test
   void aSenderWithIdsInItsNamesHidesNoOtherMistake() {
     lint.observe(
         IntStream.range(0, 1_000)
@@ -149,6 +169,6 @@ final class LintTest {
     assertThat(lines(recording.finish()))
         .containsExactly(
             "c: its clock is 20 s behind its peers'",
-            "millis: spans are dated 1970; check the unit of their times");
+            "millis: spans are dated 1970; write their times in nanoseconds (Zipkin and Jaeger: microseconds)");
   }
 }

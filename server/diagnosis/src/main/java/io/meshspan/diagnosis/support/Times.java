@@ -31,6 +31,9 @@ public final class Times {
     if (nanos < 10 * SECOND) {
       return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
+    if (nanos >= 10 * HOUR) {
+      return nanos < 3 * DAY ? nanos / HOUR + " h" : nanos / DAY + " days";
+    }
     return nanos < 120 * SECOND ? nanos / SECOND + " s" : nanos / MINUTE + " min";
   }
 }

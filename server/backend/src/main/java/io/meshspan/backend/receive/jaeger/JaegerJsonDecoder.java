@@ -54,10 +54,10 @@ public final class JaegerJsonDecoder {
   public Span span(JsonNode json) throws RejectedMessageException, RejectedSpanException {
     JsonObject from = JsonObject.named("span", json);
     JaegerSpan span = new JaegerSpan();
-    Optional<TraceId> trace = traceId(from);
+    Optional<TraceId> trace = TraceId.ofHex(from.scalar("traceID").strip());
     span.traceIdHigh = trace.map(TraceId::high).orElse(0L);
     span.traceIdLow = trace.map(TraceId::low).orElse(0L);
-    span.spanId = spanId(from, "spanID");
+    span.spanId = SpanId.ofHex(from.scalar("spanID").strip()).map(SpanId::bits).orElse(0L);
     span.parentId = spanId(from, "parentSpanID");
     span.name = from.scalar("operationName");
     span.flags = from.int64("flags");

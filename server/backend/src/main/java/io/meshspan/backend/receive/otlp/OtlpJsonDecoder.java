@@ -109,13 +109,14 @@ final class OtlpJsonDecoder implements OtlpObjects {
     }
   }
 
-  private Span message(JsonObject from) throws RejectedMessageException {
+  private Span message(JsonObject from) throws RejectedMessageException, RejectedSpanException {
     JsonObject status = from.object("status");
     Span.Builder to =
         Span.newBuilder()
-            .setTraceId(validId(from, "traceId", TRACE_ID_BYTES))
-            .setSpanId(validId(from, "spanId", SPAN_ID_BYTES))
-            .setParentSpanId(validId(from, "parentSpanId", SPAN_ID_BYTES))
+            .setTraceId(idOfSpan(from.field("traceId"), TRACE_ID_BYTES, RejectReason.TRACE_ID))
+            .setSpanId(idOfSpan(from.field("spanId"), SPAN_ID_BYTES, RejectReason.SPAN_ID))
+            .setParentSpanId(
+                idOfSpan(from.field("parentSpanId"), SPAN_ID_BYTES, RejectReason.PARENT_ID))
             .setTraceState(from.text("traceState"))
             .setFlags(from.uint32("flags"))
             .setName(from.scalar("name"))
@@ -157,6 +158,11 @@ final class OtlpJsonDecoder implements OtlpObjects {
         .addAllAttributes(values.attributes(from))
         .setDroppedAttributesCount(from.uint32("droppedAttributesCount"))
         .build();
+  }
+
+  private static ByteString idOfSpan(JsonNode value, int bytes, RejectReason ifInvalid)
+      throws RejectedSpanException {
+    return id(value, bytes).orElseThrow(() -> new RejectedSpanException(ifInvalid));
   }
 
   static ByteString validId(JsonObject from, String field, int bytes)
