@@ -13,7 +13,9 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -65,6 +67,9 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Files or folders; - for standard input.")
   private List<Path> files;
 
+  /** Of the spans, in milliseconds since 1970. */
+  private final LongSummaryStatistics starts = new LongSummaryStatistics();
+
   private boolean hasOldSpans;
 
   ImportCommand() {}
@@ -80,6 +85,7 @@ public final class ImportCommand implements Callable<Integer> {
         SpanFileSet.forImport(
             span -> {
               hasOldSpans |= isOld(span);
+              starts.accept(TimeUnit.NANOSECONDS.toMillis(span.span().getStartTimeUnixNano()));
               sender.add(span);
             },
             report));
@@ -94,6 +100,13 @@ public final class ImportCommand implements Callable<Integer> {
             (signal, documents) ->
                 out.printf("%s with %s skipped.%n", count(documents, "document"), signal));
     if (hasOldSpans && sender.accepted() > 0) {
+      out.printf(
+          "See them in the web UI: %s/traces?from=%s&to=%s%n",
+          endpoint.getPort() == 4318
+              ? endpoint.getScheme() + "://" + endpoint.getHost() + ":16686"
+              : "",
+          Instant.ofEpochSecond(starts.getMin() / 1_000),
+          Instant.ofEpochSecond(starts.getMax() / 1_000 + 1));
       out.printf(
           "The live diagnosis skips spans that are older than a minute. To diagnose them, %srun: %s%n",
           files.contains(SpanInputs.STANDARD_INPUT) ? "save them to a file and " : "",

@@ -129,7 +129,11 @@ final class ImportCommandTest {
 
   @Test
   void oldSpansComeWithTheCommandThatDiagnosesThem() throws IOException {
-    assertThat(run(0, LINE)).contains("live diagnosis skips spans", " findings FILE");
+    assertThat(run(0, LINE))
+        .contains(
+            "live diagnosis skips spans",
+            " findings FILE",
+            "/traces?from=2023-11-14T22:13:20Z&to=2023-11-14T22:13:21Z");
     assertThat(run(0, LINE.replace("1700000000000", "" + System.currentTimeMillis())))
         .contains("1 span taken")
         .doesNotContain("diagnosis");
