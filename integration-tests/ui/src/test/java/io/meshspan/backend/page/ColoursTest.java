@@ -40,8 +40,6 @@ class ColoursTest {
           "db",
           "messaging",
           "rpc");
-  private static final List<String> SERVICES =
-      IntStream.range(0, 6).mapToObj(number -> "service-" + number).toList();
   private static final double[][] NORMAL = {{1, 0, 0}, {0, 1, 0}, {0, 0, 1}};
   private static final Map<String, double[][]> EYES =
       Map.of(
@@ -94,11 +92,6 @@ class ColoursTest {
           .as(family)
           .isGreaterThanOrEqualTo(3);
     }
-    for (String service : SERVICES) {
-      assertThat(contrast(colours.get(service), colours.get("panel")))
-          .as(service)
-          .isGreaterThanOrEqualTo(3);
-    }
   }
 
   @ParameterizedTest
@@ -109,8 +102,6 @@ class ColoursTest {
         new ArrayList<>(FAMILIES.stream().map(family -> "family-" + family).toList());
     names.add("error");
     areApart(colours, names, 0.05);
-    names.addAll(SERVICES);
-    areApart(colours, names, 0.035);
   }
 
   @ParameterizedTest

@@ -55,7 +55,15 @@ class FilesPageTest {
       person.sees("20 traces");
       person.clicks("a.root");
       person.sees("Critical path, 404 ms");
-      person.goesBack();
+      person.sees("From traces.jsonl");
+      person.does("all(document, 'button').find(each => each.innerText === 'Compare').click()");
+      person.sees("The baseline is typical of PUT /orders");
+      person.clicks("th a");
+      person.sees("Critical path, 40");
+      person.clicks("a[href^='/traces']");
+      person.sees("No spans received yet");
+      person.clicks("strong a");
+      person.sees("20 traces");
       person.types("[name=query-line]", "{ span.raft.commit.index = 270 }");
       person.sees("1 trace");
       person.hasNoComplaintFromTheBrowser();

@@ -355,10 +355,11 @@ class ModelTest {
 
   @Test
   void tagsAreReadAndWrittenAsLogfmt() {
-    assertThat(person.model("tags", "JSON.stringify(m.parseTags('raft.term=7 who=\"a b\"'))"))
-        .isEqualTo("{\"raft.term\":\"7\",\"who\":\"a b\"}");
-    assertThat(person.model("tags", "m.parseTags(m.formatTags({a: 'b\\n\\\\n\"\\x01='})).a"))
-        .isEqualTo("b\n\\n\"\1=");
+    assertThat(
+            person.model("tags", "JSON.stringify(m.parseTags('raft.term=7 who!=\"a b\" n >= 5'))"))
+        .isEqualTo("[\"raft.term= 7\",\"who!= a b\",\"n>= 5\"]");
+    assertThat(person.model("tags", "m.parseTags(m.formatTags({a: 'b\\n\\\\n\"\\x01='}))[0]"))
+        .isEqualTo("a= b\n\\n\"\1=");
   }
 
   @ParameterizedTest
@@ -367,6 +368,8 @@ class ModelTest {
     "tags, a=\"b",
     "tags, a=\"b\"c=d",
     "tags, a=1 a=2",
+    "tags, a=>1",
+    "tags, a= b=1",
     "tags, a=\"App\\Jobs\"",
     "minDuration, 500",
     "maxDuration, 1ns",

@@ -222,7 +222,7 @@ class ProtocolPagesTest {
     person.types("input[list=keys]", "span.raft.term");
 
     person.sees(
-        "raft.term = 3 238 · median 10 ms, longest 302 ms Show raft.term = 5 230 · 50 with errors, median 10 ms, longest 1 s");
+        "raft.term = 3 238 · median 10 ms, longest 10 ms Show raft.term = 5 230 · 50 with errors, median 10 ms, longest 404 ms");
     assertThat(person.count("a.root")).isZero();
     person.clicks(".group button");
     person.waits("all(document, 'a.root').length === 238");
@@ -251,9 +251,11 @@ class ProtocolPagesTest {
         "all(document, 'mark-chart')[0]?.scene.lines.filter(line => line.hasArrow).length === 4");
 
     person.opens("/compare?first=" + RecordedFaults.write(30));
-    person.sees("Compare PUT /orders (10 ms, 8 spans) with");
-    person.types("input[name=second]", RecordedFaults.write(135));
-    person.sees("400 ms × 2, slowest 400 ms on oslo +392 ms, −1 span");
+    person.sees("The baseline is typical of PUT /orders");
+    person.opens("/compare?second=" + RecordedFaults.write(135));
+    person.types("input[name=first]", RecordedFaults.write(30));
+    person.seesNoMore("The baseline is typical");
+    person.sees("400 ms in total, 2 spans, slowest 400 ms on oslo +392 ms, −1 span");
     person.hasNoComplaintFromTheBrowser();
   }
 

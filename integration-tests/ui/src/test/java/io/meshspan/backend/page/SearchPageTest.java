@@ -52,8 +52,7 @@ class SearchPageTest {
     person.seesAtAddress("minDuration=1.5ms");
     person.opens("/traces?service=node-4&tags=raft.term%3D8&minDuration=2us");
     person.waits("all(document, 'input[name=service]')[0]?.value === 'node-4'");
-    person.hasAskedFor(
-        "service=node-4", "minDuration=2000ns", "tags=%7B%22raft.term%22%3A%228%22%7D");
+    person.hasAskedFor("service=node-4", "minDuration=2000ns", "attribute=raft.term%3D+8");
   }
 
   @Test
@@ -167,6 +166,8 @@ class SearchPageTest {
       reader.types("input[name=service]", "etcd n2");
       reader.sees("1 trace ");
       assertThat(reader.text()).contains("etcd n2 1").doesNotContain("etcd n1");
+      reader.types("[name=query-line]", "{ name = \"range\" }");
+      reader.seesAtAddress("service=etcd+n2&q=");
     }
   }
 }

@@ -116,8 +116,9 @@ class ServiceIncidentsPageTest {
     person.goesBack();
     person.clicks("a.compare");
 
-    person.seesAtAddress("&second=" + Shop.trace(100));
-    assertThat(Shop.isSlow(person.address().replace("first=", "/trace/"))).isFalse();
+    person.seesAtAddress("second=" + Shop.trace(100));
+    person.sees("The baseline is typical");
+    assertThat(Shop.isSlow((String) person.ask("all(document, 'th a')[0].href"))).isFalse();
   }
 
   @Test
@@ -126,7 +127,7 @@ class ServiceIncidentsPageTest {
 
     person.clicks("a.failed");
 
-    person.seesAtAddress("service=stock+b&operation=UPDATE+stock&tags=error%3Dtrue");
+    person.seesAtAddress("service=stock+b&operation=UPDATE+stock&failed=on");
     person.sees("with errors");
   }
 

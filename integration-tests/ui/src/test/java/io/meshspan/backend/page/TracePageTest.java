@@ -58,7 +58,7 @@ class TracePageTest {
     person.opens("/trace/" + slow);
     person.sees("Critical path, 2.4 s: 50 % SELECT × 120 on till");
     person.opens("/compare?first=" + request("POST /pay", 2, 2, "") + "&second=" + slow);
-    person.sees("1.2 s × 120, slowest 10 ms on till");
+    person.sees("1.2 s in total, 120 spans, slowest 10 ms on till");
   }
 
   @Test
@@ -73,7 +73,8 @@ class TracePageTest {
 
     person.opens("/compare?first=" + failed);
 
-    person.sees("59 ms, 4 spans Typical: the median of 3 traces without errors");
+    person.sees("typical of POST /refund: the median of 2 traces without errors");
+    person.sees("POST /refund server 59 ms");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.meshspan.query.analysis;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
@@ -11,6 +12,7 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import io.meshspan.store.node.CallTarget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,12 +22,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Two traces, aligned by the names and kinds on the path from the root. Nodes do not count: leaders
- * and routes differ from trace to trace.
+ * Two traces, aligned by the operations on the path from the root. Nodes do not count: leaders and
+ * routes differ from trace to trace.
  *
  * @param rows a parent before its children
  * @param isPartial whether the traces have more operations than rows
@@ -52,7 +56,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
 
   /** The spans with one path, in the first and in the second trace. */
   public record Row(
-      int depth, String name, SpanKind kind, Optional<Side> first, Optional<Side> second) {}
+      int depth, @JsonUnwrapped Operation operation, Optional<Side> first, Optional<Side> second) {}
 
   /**
    * Some spans, and the longest.
@@ -89,7 +93,46 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
     }
   }
 
-  private record Operation(String name, SpanKind kind) {}
+  /**
+   * What tells the spans of a trace apart.
+   *
+   * @param database of a database call, else ""
+   * @param statement its statement without literals, else ""
+   */
+  public record Operation(
+      String name,
+      SpanKind kind,
+      @Json.OmitUnknown String database,
+      @Json.OmitUnknown String statement) {
+    private static final Set<String> STATEMENT_KEYS = Set.of("db.query.text", "db.statement");
+    private static final int MAX_STATEMENT = 1_000;
+
+    /** Strings, numbers and IDs. */
+    private static final Pattern LITERAL =
+        Pattern.compile("'[^']*'?|\\b(\\d|\\p{XDigit}{8})[\\w.-]*");
+
+    /** Lists of values, whose length differs from call to call. */
+    private static final Pattern LIST = Pattern.compile("\\?, ?[?, $]*\\?");
+
+    public static Operation of(Span span) {
+      String database =
+          CallTarget.of(span)
+              .filter(target -> target.type() == CallTarget.Type.DATABASE)
+              .map(CallTarget::name)
+              .orElse("");
+      String text =
+          span.attributes().stream()
+              .filter(attribute -> STATEMENT_KEYS.contains(attribute.key()))
+              .findFirst()
+              .map(attribute -> attribute.value().text())
+              .orElse("");
+      text =
+          LITERAL
+              .matcher(text.substring(0, Math.min(text.length(), MAX_STATEMENT)))
+              .replaceAll("?");
+      return new Operation(span.name(), span.kind(), database, LIST.matcher(text).replaceAll("?"));
+    }
+  }
 
   private record Branch(
       int depth,
@@ -102,8 +145,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
     }
 
     Row toRow(NodeNames names) {
-      return new Row(
-          depth, operation.name, operation.kind, Side.of(first, names), Side.of(second, names));
+      return new Row(depth, operation, Side.of(first, names), Side.of(second, names));
     }
   }
 
@@ -111,7 +153,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
     NodeNames names =
         NodeNames.of(
             queries, Stream.concat(first.spans().stream(), second.spans().stream()).toList());
-    Branch top = new Branch(-1, new Operation("", SpanKind.UNSPECIFIED));
+    Branch top = new Branch(-1, new Operation("", SpanKind.UNSPECIFIED, "", ""));
     add(first, top, Branch::first);
     add(second, top, Branch::second);
     List<Row> rows = new ArrayList<>();
@@ -142,8 +184,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
           parent
               .below()
               .computeIfAbsent(
-                  new Operation(span.name(), span.kind()),
-                  operation -> new Branch(parent.depth() + 1, operation));
+                  Operation.of(span), operation -> new Branch(parent.depth() + 1, operation));
       side.apply(branches[i]).add(span);
     }
   }

@@ -2,13 +2,23 @@ package io.meshspan.query.heatmap;
 
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
-/** A rectangle of the heatmap: the starts and the durations of spans. All limits are inclusive. */
-public record Area(TimeRange starts, long minNanos, long maxNanos) {
-  SpanPredicate durations() {
-    return SpanPredicate.OnDuration.between(minNanos, maxNanos);
+/**
+ * A rectangle of the heatmap: the starts and the durations of spans. All limits are inclusive.
+ *
+ * @param isFailedOnly whether only the failed spans in the rectangle belong to the area
+ */
+public record Area(TimeRange starts, long minNanos, long maxNanos, boolean isFailedOnly) {
+  /** Does not test the start, which narrows the range of a query instead. */
+  SpanPredicate inside() {
+    SpanPredicate durations = SpanPredicate.OnDuration.between(minNanos, maxNanos);
+    return isFailedOnly
+        ? durations.and(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)))
+        : durations;
   }
 
   SpanPredicate outside() {
@@ -25,6 +35,9 @@ public record Area(TimeRange starts, long minNanos, long maxNanos) {
     }
     if (maxNanos < Long.MAX_VALUE) {
       sides.add(SpanPredicate.OnDuration.between(maxNanos + 1, Long.MAX_VALUE));
+    }
+    if (isFailedOnly) {
+      sides.add(new SpanPredicate.OnStatus(Set.of(Status.Code.OK, Status.Code.UNSET)));
     }
     return new SpanPredicate.Any(sides);
   }

@@ -80,7 +80,7 @@ public record Heatmap(
     LongSummaryStatistics starts = new LongSummaryStatistics();
     boolean isComplete = all.observe(span -> starts.accept(span.startEpochNanos()));
     return isComplete && starts.getCount() > 0
-        ? all.in(new Area(new TimeRange(starts.getMin(), starts.getMax()), 0, Long.MAX_VALUE))
+        ? all.within(new TimeRange(starts.getMin(), starts.getMax()))
         : all;
   }
 }

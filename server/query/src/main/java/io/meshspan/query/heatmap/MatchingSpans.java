@@ -18,7 +18,9 @@ import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,14 +65,14 @@ public final class MatchingSpans {
   private final Subset subset;
 
   /** TraceQL that only whole traces can answer. */
-  private final Optional<TraceQl> onTraces;
+  private final List<TraceQl> onTraces;
 
   private MatchingSpans(
       QueryService queries,
       TimeRange range,
       SpanPredicate predicate,
       Subset subset,
-      Optional<TraceQl> onTraces) {
+      List<TraceQl> onTraces) {
     this.queries = queries;
     this.range = range;
     this.predicate = predicate;
@@ -78,17 +80,22 @@ public final class MatchingSpans {
     this.onTraces = onTraces;
   }
 
-  /** The spans that match the predicate, and that the query selects. */
+  /** The spans that match the predicate, and that each TraceQL query selects. */
   public static MatchingSpans of(
       QueryService queries,
       TimeRange range,
       SpanPredicate predicate,
-      Optional<TraceQl> query,
+      List<TraceQl> traceQl,
       Subset subset) {
-    Optional<SpanPredicate> exact = query.flatMap(each -> onColumns(each, queries, range));
-    SpanPredicate all =
-        RenamedAttributes.byEveryName(predicate).and(exact.orElse(SpanPredicate.anything()));
-    Optional<TraceQl> onTraces = query.filter(any -> exact.isEmpty());
+    SpanPredicate all = RenamedAttributes.byEveryName(predicate);
+    List<TraceQl> onTraces = new ArrayList<>();
+    for (TraceQl query : traceQl) {
+      Optional<SpanPredicate> exact = onColumns(query, queries, range);
+      all = exact.map(all::and).orElse(all);
+      if (exact.isEmpty()) {
+        onTraces.add(query);
+      }
+    }
     MatchingSpans requests =
         new MatchingSpans(
             queries,
@@ -137,14 +144,17 @@ public final class MatchingSpans {
 
   /** Those in an area, which may reach beyond the range. */
   public MatchingSpans in(Area area) {
-    TimeRange starts = area.starts();
+    return within(area.starts()).having(area.inside());
+  }
+
+  MatchingSpans within(TimeRange starts) {
     return starts.overlaps(range)
         ? new MatchingSpans(
             queries,
             new TimeRange(
                 Math.max(starts.startEpochNanos(), range.startEpochNanos()),
                 Math.min(starts.endEpochNanos(), range.endEpochNanos())),
-            predicate.and(area.durations()),
+            predicate,
             subset,
             onTraces)
         : having(new SpanPredicate.Any(List.of()));
@@ -164,19 +174,21 @@ public final class MatchingSpans {
     return spansOf(trace).stream().max(Comparator.comparingLong(Span::durationNanos));
   }
 
-  public List<Span> spansOf(Trace trace) {
+  List<Span> spansOf(Trace trace) {
     Predicate<Span> matches = SpanProjection.of(range, queries.withinMesh(predicate))::matches;
-    return onTraces.map(query -> query.spans(trace)).orElse(trace.spans()).stream()
-        .filter(matches)
-        .toList();
+    for (TraceQl query : onTraces) {
+      matches = matches.and(new HashSet<>(query.spans(trace))::contains);
+    }
+    return trace.spans().stream().filter(matches).toList();
   }
 
   /** What some span of each matching trace satisfies. */
   private SpanPredicate required() {
     // The query's own condition can be on another span than those that it selects.
-    return onTraces
+    return onTraces.stream()
         .map(TraceQl::requiredPredicate)
         .filter(required -> !required.equals(SpanPredicate.anything()))
+        .findFirst()
         .orElse(predicate);
   }
 

@@ -36,7 +36,8 @@ public final class Completion {
         .toList();
   }
 
-  private static String nameOf(AttributeKey key) {
+  /** The name of an attribute in TraceQL. */
+  public static String nameOf(AttributeKey key) {
     String scope =
         key.place() == SpanPredicate.Place.SCOPE
             ? "instrumentation"
@@ -63,7 +64,8 @@ public final class Completion {
         .toList();
   }
 
-  private static String quoted(String text) {
+  /** A string literal of TraceQL. */
+  public static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }
 }

@@ -35,6 +35,8 @@ public final class SpanFacts {
           SpanNames.RAFT_STATUS,
           SpanNames.RAFT_LOG_FLUSH,
           SpanNames.MESH_VIEW,
+          SpanNames.MESH_NODE_START,
+          SpanNames.MESH_NODE_STOP,
           SpanNames.MESH_NODE_PAUSE,
           SpanNames.MESH_LINK_CHANGE,
           SpanNames.CONSUMER_GROUP_STATUS,

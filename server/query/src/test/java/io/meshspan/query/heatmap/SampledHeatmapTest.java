@@ -20,7 +20,6 @@ import io.meshspan.store.model.TraceId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +74,7 @@ final class SampledHeatmapTest implements QueryClient {
             queries.askedBy(this),
             new TimeRange(START, START + 999_999),
             SpanPredicate.anything(),
-            Optional.empty(),
+            List.of(),
             MatchingSpans.Subset.ALL),
         2);
   }

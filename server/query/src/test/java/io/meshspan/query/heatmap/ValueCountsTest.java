@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.meshspan.query.heatmap.Differences.Difference;
-import io.meshspan.query.heatmap.Differences.Side;
 import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
@@ -30,8 +30,60 @@ final class ValueCountsTest {
       counts.addOther(List.of(span("GET /"), span("GET /items")));
     }
 
-    assertThat(counts.differences(new Side(12, 12, 6), new Side(200, 200, 100)))
+    assertThat(counts.differences())
         .extracting(Difference::value, Difference::selectionShare, Difference::equivalents)
         .containsExactly(tuple("GET /bestsellers", 1.0, List.of()));
+  }
+
+  @Test
+  void whatDescribesAFailureNeitherOutranksNorHidesItsCause() {
+    ValueCounts counts = new ValueCounts();
+    for (int i = 0; i < 100; i++) {
+      boolean isFailed = i < 5;
+      Span span =
+          span(
+              "GET /",
+              Attribute.of("http.response.status_code", isFailed ? 503 : 200),
+              Attribute.of("error.type", isFailed ? "Timeout" : ""),
+              Attribute.of("zone", isFailed ? "b" : "a"),
+              Attribute.of("tenant", i < 10 ? "acme" : "other"));
+      if (isFailed) {
+        counts.addSelected(List.of(span));
+      } else {
+        counts.addOther(List.of(span));
+      }
+    }
+
+    assertThat(counts.differences())
+        .extracting(Difference::value, each -> each.equivalents().size())
+        .containsExactly(tuple("b", 0), tuple("acme", 0), tuple("Timeout", 1));
+  }
+
+  @Test
+  void aSampledTraceCountsForThoseThatWereDropped() {
+    ValueCounts counts = new ValueCounts();
+    Span kept = span("GET /", Attribute.of("zone", "b"));
+    Span oneIn16 =
+        span("GET /", Attribute.of("zone", "a")).toBuilder().traceState("ot=th:f").build();
+    for (int i = 0; i < 100; i++) {
+      counts.addSelected(List.of(kept));
+      counts.addOther(List.of(i < 80 ? kept : oneIn16));
+    }
+
+    assertThat(counts.differences()).extracting(Difference::restShare).containsExactly(0.2);
+  }
+
+  @Test
+  void anElementOfAListIsAValue() {
+    ValueCounts counts = new ValueCounts();
+    for (int i = 0; i < 20; i++) {
+      List<AttributeValue> flags =
+          List.of(new AttributeValue.StringValue("beta"), new AttributeValue.LongValue(i));
+      counts.addSelected(
+          List.of(span("GET /", new Attribute("flags", new AttributeValue.ArrayValue(flags)))));
+      counts.addOther(List.of(span("GET /")));
+    }
+
+    assertThat(counts.differences()).extracting(Difference::value).containsExactly("beta");
   }
 }

@@ -2,7 +2,7 @@
 // All requests go through this module and early-request.js. A request returns data or throws an ApiError that says what to do.
 //
 // Times (start, end) are epoch nanoseconds in decimal. minDuration and maxDuration are Go durations in
-// nanoseconds ("1500000ns"). tags is a JSON object of strings, as in Jaeger's API.
+// nanoseconds ("1500000ns").
 
 import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
@@ -83,6 +83,8 @@ let opened = null;
 /** @param {File | null} file null closes it */
 export function openFile(file) { opened = file && {file, ids: new Set()}; }
 
+export const openFileName = () => opened?.file.name ?? '';
+
 /** The backend reads the file for each request, and keeps nothing. @param {string} path @param {AbortSignal} [signal] */
 async function fromFile(path, signal) {
   if (!opened) throw new ApiError('The file is no longer open', 'Reloading the page closes it. Open it again.', 'rejected');
@@ -91,8 +93,8 @@ async function fromFile(path, signal) {
   return {...answer, problems};
 }
 
-/** Asks the file if it has these traces, else the store. @param {string[]} ids */
-const sourceOf = (...ids) => (ids.every(id => opened?.ids.has(id)) ? fromFile : ask);
+/** Asks the file if it has this trace, else the store. @param {string} id */
+const sourceOf = id => (isInFile(id) ? fromFile : ask);
 
 /**
  * A route that takes the filters of a search.
@@ -101,10 +103,10 @@ const sourceOf = (...ids) => (ids.every(id => opened?.ids.has(id)) ? fromFile : 
  */
 export async function matching(route, parameters, file, scope, signal) {
   const path = `/api/meshspan/${route}?${queryOf({...parameters, ...scope})}`;
-  if (!file) return ask(path, signal);
   const ids = opened?.ids;
-  const answer = await fromFile(path, signal);
-  for (const {traceId} of answer.traces ?? []) ids?.add(traceId);
+  const answer = await (file ? fromFile : ask)(path, signal);
+  // A trace that is in both opens from where it was last listed.
+  for (const {traceId} of answer.traces ?? []) ids?.[file ? 'add' : 'delete'](traceId);
   return answer;
 }
 
@@ -138,8 +140,12 @@ export const isInFile = id => Boolean(opened?.ids.has(id));
  */
 export const within = (route, parameters, scope, signal) => ask(`/api/meshspan/${route}?${queryOf({...parameters, ...scope})}`, signal);
 
-/** @param {string} first @param {string} second trace IDs @param {AbortSignal} [signal] */
-export const compare = (first, second, signal) => sourceOf(first, second)(`/api/meshspan/compare?${new URLSearchParams({first, second})}`, signal);
+/** @param {{first: string, second: string, before: string}} traces without the first, the backend chooses one @param {AbortSignal} [signal] */
+export async function compare(traces, signal) {
+  const answer = await sourceOf(traces.second)(`/api/meshspan/compare?${queryOf(traces)}`, signal);
+  if (isInFile(traces.second)) opened?.ids.add(answer.first.traceId);
+  return answer;
+}
 
 /** The findings of incidents that overlap an interval, each with its incident's severity. @param {Scope} scope @param {AbortSignal} [signal] */
 export async function findings(scope, signal) {

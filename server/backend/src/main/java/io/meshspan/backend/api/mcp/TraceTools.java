@@ -227,8 +227,8 @@ final class TraceTools {
       answer.line(
           "%s%s (%s): %s | %s",
           " ".repeat(Math.min(row.depth(), MAX_INDENT)),
-          answer.value(row.name()),
-          row.kind().name().toLowerCase(Locale.ROOT),
+          answer.value((row.operation().name() + " " + row.operation().statement()).strip()),
+          row.operation().kind().name().toLowerCase(Locale.ROOT),
           row.first().map(TraceTools::side).orElse("absent"),
           row.second().map(TraceTools::side).orElse("absent"));
     }

@@ -6,29 +6,97 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.heatmap.Area;
 import io.meshspan.query.heatmap.MatchingSpans;
 import io.meshspan.query.heatmap.MatchingSpans.Subset;
+import io.meshspan.query.protocols.Completion;
 import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
+import io.meshspan.store.model.Resource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** The filters that {@code search}, {@code heatmap} and {@code differences} share. */
-record SearchParameters(
-    TraceQuery query, Optional<TraceQl> traceQl, Subset subset, Optional<Area> area) {
+/**
+ * The filters that {@code search}, {@code heatmap} and {@code differences} share.
+ *
+ * @param spans the matching spans of the whole range, regardless of the area
+ */
+record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, Form form) {
   private static final List<String> AREA =
-      List.of("areaStart", "areaEnd", "areaMinDuration", "areaMaxDuration");
+      List.of("areaStart", "areaEnd", "areaMinDuration", "areaMaxDuration", "areaFailed");
 
-  static SearchParameters of(QueryParameters parameters, TimeRange range) {
+  /**
+   * What the fields of the search form stand for.
+   *
+   * @param kept by parameter, the filters that TraceQL cannot express, such as the name of a node
+   */
+  record Form(String traceQl, Map<String, String> kept, List<String> unknownAttributes) {}
+
+  static SearchParameters of(ViewRequest request) {
+    QueryParameters parameters = request.parameters();
+    QueryService queries = request.queries();
     String subset = parameters.choice("spans", "all", "requests", "auto");
+    TraceQuery query = parameters.traceQuery(request.range());
+    Optional<String> service =
+        query
+            .service()
+            .filter(
+                name ->
+                    !name.equals(Resource.UNKNOWN_SERVICE) && queries.services().contains(name));
+    Optional<String> node = query.service().filter(any -> service.isEmpty());
+    Optional<String> spanName =
+        query.operation().filter(name -> isSpanName(name, query.service(), queries));
+    Optional<String> operation = query.operation().filter(any -> spanName.isEmpty());
+    SearchForm form = SearchForm.of(spanName, query, parameters.all("attribute"), queries);
+    Map<String, String> kept = new TreeMap<>();
+    node.ifPresent(name -> kept.put("service", name));
+    operation.ifPresent(name -> kept.put("operation", name));
+    // The stores find a service faster than an attribute of its resource.
+    SpanPredicate sender =
+        node.map(name -> NodeSearch.spansOf(name, queries))
+            .or(() -> service.map(name -> new SpanPredicate.OnService(name::equals)))
+            .orElse(SpanPredicate.anything());
+    TraceQuery rest =
+        new TraceQuery(
+            Optional.empty(),
+            operation,
+            query.condition(),
+            0,
+            Long.MAX_VALUE,
+            query.range(),
+            query.limit());
+    List<TraceQl> traceQl =
+        Stream.of(parameters.text("q").orElse(""), form.traceQl(Stream.empty()))
+            .filter(text -> !text.isEmpty())
+            .map(QueryParameters::traceQl)
+            .toList();
     return new SearchParameters(
-        parameters.traceQuery(range),
-        parameters.text("q").map(QueryParameters::traceQl),
-        Subset.valueOf(subset.toUpperCase(Locale.ROOT)),
+        MatchingSpans.of(
+            queries,
+            query.range(),
+            sender.and(rest.predicate()),
+            traceQl,
+            Subset.valueOf(subset.toUpperCase(Locale.ROOT))),
         parameters.names().stream().anyMatch(AREA::contains)
             ? Optional.of(area(parameters))
-            : Optional.empty());
+            : Optional.empty(),
+        query.limit(),
+        new Form(
+            form.traceQl(
+                service.stream().map(name -> "resource.service.name = " + Completion.quoted(name))),
+            kept,
+            form.unknownAttributes()));
+  }
+
+  private static boolean isSpanName(String name, Optional<String> service, QueryService queries) {
+    return queries.operationsByService().entrySet().stream()
+        .filter(each -> service.map(each.getKey()::equals).orElse(true))
+        .flatMap(each -> each.getValue().stream())
+        .anyMatch(each -> each.name().equals(name));
   }
 
   private static Area area(QueryParameters parameters) {
@@ -42,7 +110,7 @@ record SearchParameters(
       throw new InvalidParameterException(
           "param 'areaMaxDuration' is less than param 'areaMinDuration'");
     }
-    return new Area(new TimeRange(start, end), min, max);
+    return new Area(new TimeRange(start, end), min, max, parameters.flag("areaFailed"));
   }
 
   Area requiredArea() {
@@ -50,30 +118,5 @@ record SearchParameters(
         () ->
             new InvalidParameterException(
                 "an area is required: give at least one of " + String.join(", ", AREA)));
-  }
-
-  /** The query, in which a {@code service} that the store does not know is the name of a node. */
-  TraceQuery queryFor(QueryService queries) {
-    return query
-        .service()
-        .filter(name -> !queries.services().contains(name))
-        .map(node -> ofAnyService().having(NodeSearch.spansOf(node, queries)))
-        .orElse(query);
-  }
-
-  private TraceQuery ofAnyService() {
-    return new TraceQuery(
-        Optional.empty(),
-        query.operation(),
-        query.condition(),
-        query.minDurationNanos(),
-        query.maxDurationNanos(),
-        query.range(),
-        query.limit());
-  }
-
-  /** The matching spans of the whole range, regardless of the area. */
-  MatchingSpans spans(QueryService queries) {
-    return MatchingSpans.of(queries, query.range(), queryFor(queries).predicate(), traceQl, subset);
   }
 }

@@ -7,7 +7,6 @@ import io.meshspan.query.Completeness;
 import io.meshspan.query.NodeCount;
 import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.SpanFilter;
 import io.meshspan.query.TraceLimit;
 import io.meshspan.query.TraceReader;
 import io.meshspan.query.TraceSummary;
@@ -35,8 +34,7 @@ record SearchResultJson(
       @JsonUnwrapped TraceSummary summary,
       Optional<ProcessName> called,
       List<NodeCount> nodes,
-      Optional<Match> match,
-      Optional<SpanId> matchedSpanId) {}
+      Optional<Match> match) {}
 
   /** The slowest matching span of a trace. */
   record Match(
@@ -58,13 +56,14 @@ record SearchResultJson(
   }
 
   void write(QueryService queries, JsonGenerator json) throws IOException {
-    MatchingSpans all = search.spans(queries);
+    MatchingSpans all = search.spans();
     MatchingSpans spans = search.area().map(all::in).orElse(all);
     json.writeStartObject();
     json.writeArrayFieldStart("traces");
     Completeness completeness = run(queries, spans, json);
     json.writeEndArray();
     ViewJson.writeField("spans", spans.subset(), json);
+    ViewJson.writeField("form", search.form(), json);
     if (completeness == Completeness.OUT_OF_TIME) {
       json.writeBooleanField("timedOut", true);
     }
@@ -74,16 +73,15 @@ record SearchResultJson(
 
   private Completeness run(QueryService queries, MatchingSpans spans, JsonGenerator json)
       throws IOException {
-    int count = search.query().limit();
-    if (!isByDuration && search.area().isEmpty() && spans.subset() == MatchingSpans.Subset.ALL) {
-      return queries.search(
-          search.queryFor(queries),
-          search.traceQl().map(SpanFilter::of).orElse(SpanFilter.NONE),
-          isGrouped ? TraceLimit.newestOfEachGroup(count) : TraceLimit.newest(count),
-          trace -> write(trace, spans, false, queries, json));
+    int count = search.limit();
+    TraceLimit limit = TraceLimit.newest(count);
+    if (isGrouped) {
+      boolean isNewestOfAll =
+          !isByDuration && search.area().isEmpty() && spans.subset() == MatchingSpans.Subset.ALL;
+      limit =
+          isNewestOfAll ? TraceLimit.newestOfEachGroup(count) : TraceLimit.withStreamsApart(count);
     }
-    TraceLimit limit = isGrouped ? TraceLimit.withStreamsApart(count) : TraceLimit.newest(count);
-    TraceReader reader = trace -> write(trace, spans, true, queries, json);
+    TraceReader reader = trace -> write(trace, spans, queries, json);
     return isByDuration
         ? SlowestTraces.search(
             spans, count * (isGrouped ? TraceLimit.MAX_READ_PER_SHOWN : 1) + 1, limit, reader)
@@ -91,12 +89,9 @@ record SearchResultJson(
             TraceQuery.newest(count, spans.range()), spans.traceFilter(), limit, reader);
   }
 
-  private void write(
-      Trace trace, MatchingSpans spans, boolean isRanked, QueryService queries, JsonGenerator json)
+  private void write(Trace trace, MatchingSpans spans, QueryService queries, JsonGenerator json)
       throws IOException {
     TraceSummary summary = TraceSummary.of(trace, queries.classifier());
-    Optional<Span> match = isRanked ? spans.slowestOf(trace) : Optional.empty();
-    List<Span> matching = isRanked ? List.of() : spans.spansOf(trace);
     NodeNames names = NodeNames.of(queries, trace.spans());
     Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
     Optional<ProcessName> called =
@@ -107,10 +102,7 @@ record SearchResultJson(
             summary,
             called,
             NodeCount.of(trace, names),
-            match.map(span -> Match.of(span, summary)),
-            matching.contains(summary.first())
-                ? Optional.empty()
-                : matching.stream().findFirst().map(Span::spanId)),
+            spans.slowestOf(trace).map(span -> Match.of(span, summary))),
         json);
   }
 

@@ -1,5 +1,6 @@
 package io.meshspan.backend.api.meshspan;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.meshspan.backend.api.endpoint.ApiRequest;
@@ -15,7 +16,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.TraceReader;
 import io.meshspan.query.analysis.LinkedReplications;
 import io.meshspan.query.analysis.TraceComparison;
-import io.meshspan.query.heatmap.Area;
+import io.meshspan.query.heatmap.Baseline;
 import io.meshspan.query.heatmap.Differences;
 import io.meshspan.query.heatmap.Heatmap;
 import io.meshspan.store.TimeRange;
@@ -26,6 +27,8 @@ import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +38,8 @@ import java.util.function.Supplier;
 final class TraceApi {
   private static final String NO_TRACE_ID =
       "\"%s\" is not a trace id: 1 to 32 hex digits, not all zero";
+  private static final String NO_BASELINE =
+      "No other trace of this request was found within a day. Enter a trace ID.";
   private static final int MAX_FILE_BYTES = 64 << 20;
   private static final int DEFAULT_STEPS = 120;
   private static final int MIN_STEPS = 2;
@@ -107,15 +112,11 @@ final class TraceApi {
         });
   }
 
-  private static SearchParameters searchParameters(ViewRequest request) {
-    return SearchParameters.of(request.parameters(), request.range());
-  }
-
   private static void search(ViewRequest request, JsonGenerator json) throws IOException {
     QueryParameters parameters = request.parameters();
     boolean isByDuration = parameters.choice("sort", "start", "duration").equals("duration");
     new SearchResultJson(
-            searchParameters(request),
+            SearchParameters.of(request),
             isByDuration,
             parameters.flag("grouped"),
             parameters.text("by"))
@@ -124,13 +125,12 @@ final class TraceApi {
 
   private static void heatmap(ViewRequest request, JsonGenerator json) throws IOException {
     int steps = request.parameters().number("steps", DEFAULT_STEPS, MIN_STEPS, MAX_STEPS);
-    ViewJson.write(Heatmap.of(searchParameters(request).spans(request.queries()), steps), json);
+    ViewJson.write(Heatmap.of(SearchParameters.of(request).spans(), steps), json);
   }
 
   private static void differences(ViewRequest request, JsonGenerator json) throws IOException {
-    SearchParameters search = searchParameters(request);
-    Area area = search.requiredArea();
-    ViewJson.write(Differences.of(search.spans(request.queries()), area), json);
+    SearchParameters search = SearchParameters.of(request);
+    ViewJson.write(Differences.of(search.spans(), search.requiredArea()), json);
   }
 
   private void trace(ViewRequest request, JsonGenerator json) throws IOException {
@@ -146,18 +146,28 @@ final class TraceApi {
         });
   }
 
+  record Comparison(@JsonUnwrapped TraceComparison traces, Optional<Baseline> baseline) {}
+
+  /** Without {@code first}, the second trace is compared with its baseline. */
   private static void compare(ViewRequest request, JsonGenerator json) throws IOException {
-    QueryService queries = request.allMeshes();
-    TraceId firstId = traceId(request.parameters().required("first"));
-    TraceId secondId = traceId(request.parameters().required("second"));
+    Optional<TraceId> given = request.parameters().text("first").map(TraceApi::traceId);
+    OptionalLong before = request.parameters().integer("before");
     read(
-        queries,
-        firstId,
-        first ->
-            read(
-                queries.whileReading(first),
-                secondId,
-                second -> ViewJson.write(TraceComparison.of(first, second, queries), json)));
+        request.allMeshes(),
+        traceId(request.parameters().required("second")),
+        second -> {
+          QueryService queries = request.allMeshes().whileReading(second);
+          Optional<Baseline> baseline =
+              given.isEmpty() ? Baseline.of(second, before, queries) : Optional.empty();
+          read(
+              queries,
+              given
+                  .or(() -> baseline.map(Baseline::traceId))
+                  .orElseThrow(() -> new NotFoundException(NO_BASELINE)),
+              first ->
+                  ViewJson.write(
+                      new Comparison(TraceComparison.of(first, second, queries), baseline), json));
+        });
   }
 
   static TraceId traceId(String text) {

@@ -45,7 +45,7 @@
  *   families: spans by family. A family is the part of the name before the first dot if the registry has it, else http, db,
  *   messaging or rpc by the attributes, else other.
  *   partial: more traces match than the limit, or the search exceeded 20 s.
- *   docs/reference/api.md has sort, spans and the area, and the routes heatmap and differences.
+ *   docs/reference/api.md has sort, spans and the area, attribute and form, and the routes heatmap and differences.
  *
  * GET /api/meshspan/traces/{traceId}
  *   {"traceId":"…32","firstSpanId":"…16",

@@ -171,6 +171,7 @@ abstract class HeatmapContract {
         "spans=requests",
         "operation=SELECT",
         "tags={\"tenant\":\"t3\"}",
+        "attribute=tenant!=t3",
         "q={ span.tenant != \"t3\" }",
         "q={ .tenant != \"t3\" }",
         "q={ status = error } > { name = \"SELECT\" }"
@@ -216,6 +217,23 @@ abstract class HeatmapContract {
     assertThat(answer.at("/rest/spanCount").asInt()).isEqualTo(REQUESTS - SLOW);
     assertThat(answer.at("/rest/comparedTraces").asInt()).isEqualTo(500);
     assertThat(answer.get("sampled").asBoolean()).isTrue();
+  }
+
+  @Test
+  void failedRequestsAreComparedWithAllOthersThoughTheyAreAlsoSlow() {
+    JsonNode answer = ask("differences?spans=requests&areaFailed=true");
+
+    assertThat(ask("search?spans=requests&areaFailed=true").get("traces")).hasSize(SLOW / 2);
+    assertThat(answer.at("/rest/spanCount").asInt()).isEqualTo(REQUESTS - SLOW / 2);
+    assertThat(each(answer.get("differences"), "/value")).containsExactly("v2", "error");
+  }
+
+  @Test
+  void theBaselineOfTheSlowestRequestIsAnOrdinaryOne() {
+    JsonNode answer = ask("compare?second=" + outlier.traceId());
+
+    assertThat(answer.at("/first/durationNano").asLong()).isBetween(25_000_000L, 45_000_000L);
+    assertThat(answer.at("/baseline/typical").asBoolean()).isTrue();
   }
 
   @ParameterizedTest

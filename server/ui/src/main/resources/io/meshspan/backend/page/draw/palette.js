@@ -1,12 +1,11 @@
 // @ts-check
 // What canvases are drawn with: the colours of tokens.css, resolved, and text that fits.
-import {FAMILIES, SERVICE_COLOURS} from '../model/families.js';
+import {FAMILIES} from '../model/families.js';
 import {SERIES_COLORS} from '../model/series-colors.js';
 
 const NAMES = ['surface', 'panel', 'raised', 'line', 'ink', 'muted', 'accent', 'chosen', 'hover', 'error', 'error-wash', 'notice-line', 'series',
   'activity-cpu', 'activity-lock', 'activity-io', 'activity-wait',
   ...[...FAMILIES, 'other'].map(family => `family-${family}`),
-  ...Array.from({length: SERVICE_COLOURS}, (_, number) => `service-${number}`),
   ...SERIES_COLORS, 'shade-4'];
 
 /** The colours in the current scheme. One probe for each, so that the browser computes styles once. @returns {Record<string, string>} */

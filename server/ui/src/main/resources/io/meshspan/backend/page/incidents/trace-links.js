@@ -30,12 +30,12 @@ export function traceLinks({cause, consequences}) {
   const link = (/** @type {string} */ name, /** @type {string} */ href, /** @type {string} */ text) =>
     html`<a class=${name} href=${href}>${text}</a>`;
   return [
-    failure && link('failed', pathTo('/traces', {...failed, tags: 'error=true'}), 'Failed traces'),
+    failure && link('failed', pathTo('/traces', {...failed, failed: 'on'}), 'Failed traces'),
     link('slowest', pathTo('/traces', {...own, sort: 'duration'}), 'Slowest traces'),
     example &&
       link(
         'compare',
-        pathTo('/compare', {first: example.trace, mesh: scope.mesh, before: `${epochNanos(Date.parse(since))}`}),
+        pathTo('/compare', {second: example.trace, before: `${epochNanos(Date.parse(since))}`}),
         'Compare with a healthy trace',
       ),
   ];

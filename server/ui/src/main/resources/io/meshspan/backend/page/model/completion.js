@@ -1,8 +1,6 @@
 // @ts-check
-// What can follow the part of a TraceQL query before the cursor, and the query that a search form stands for.
+// What can follow the part of a TraceQL query before the cursor.
 import {pathTo, tracePath} from './route.js';
-import {parseTags} from './tags.js';
-import {apiDuration, parseDuration} from './time.js';
 
 const VALUE = /([\w.:/-]+)\s*(?:=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*|[\w.-]*)$/;
 const NAME = /(?:^|[{(]|&&|\|\|)\s*([\w.:/-]*)$/;
@@ -52,26 +50,9 @@ function pathOfTrace(text) {
  * Where a line leads: a trace ID to its trace, all else to a search.
  * @param {string} text
  * @param {import('./time-range.js').TimeRange & {mesh?: string, by?: string, file?: string, sort?: string}} state
+ * @param {Record<string, string>} [kept] further parameters of the search
  */
-export const pathOfQuery = (text, {range, from, to, live, mesh = '', by = '', file = '', sort = ''}) =>
+export const pathOfQuery = (text, {range, from, to, live, mesh = '', by = '', file = '', sort = ''}, kept = {}) =>
   isTraceId(text)
     ? pathOfTrace(text)
-    : pathTo('/traces', {q: text, range, from, to, live, mesh, by, file, sort}, {sort: 'newest'});
-
-/** @param {Record<string, string>} filters of the search form, all valid */
-export function queryOf({service, operation, tags, minDuration, maxDuration}) {
-  const literal = (/** @type {string} */ text) =>
-    /^(-?\d+(\.\d+)?|true|false)$/.test(text) ? text : JSON.stringify(text);
-  const limit = (/** @type {string} */ text) =>
-    /^[\d.]+(ns|us|ms|s|m|h)$/.test(text) ? text : apiDuration(parseDuration(text) ?? 0);
-  const conditions = [
-    service && `(resource.service.name = ${JSON.stringify(service)} || .mesh.node.id = ${JSON.stringify(service)})`,
-    operation && `name = ${JSON.stringify(operation)}`,
-    ...Object.entries(parseTags(tags)).map(([key, value]) =>
-      key === 'error' ? `status ${value === 'true' ? '=' : '!='} error` : `.${key} = ${literal(value)}`,
-    ),
-    minDuration && `duration >= ${limit(minDuration)}`,
-    maxDuration && `duration <= ${limit(maxDuration)}`,
-  ].filter(Boolean);
-  return conditions.length > 0 ? `{ ${conditions.join(' && ')} }` : '';
-}
+    : pathTo('/traces', {...kept, q: text, range, from, to, live, mesh, by, file, sort}, {sort: 'newest'});

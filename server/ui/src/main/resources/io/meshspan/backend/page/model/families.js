@@ -7,9 +7,6 @@ export const FAMILIES = Object.freeze([
   'http', 'db', 'messaging', 'rpc',
 ]);
 
-/** The number of colours for services, which spans without a family have. */
-export const SERVICE_COLOURS = 6;
-
 const KNOWN = new Set(FAMILIES);
 
 /** Sorts families without duplicates: the user's own come first, and 'other' last. @param {Iterable<string>} families */
@@ -24,18 +21,8 @@ export function familyOfAttribute(key, own) {
   return KNOWN.has(family) || family === own ? family : 'other';
 }
 
-/**
- * The name in tokens.css of the colour of a span: that of its built-in family, else that of its service.
- * @param {string} family @param {number} service the number of the service
- */
-export const colourOf = (family, service) =>
-  !KNOWN.has(family) ? `service-${Math.max(0, service) % SERVICE_COLOURS}` : `family-${family}`;
-
-/**
- * Numbers names in alphabetical order, for their colour.
- * @param {Iterable<string>} services @returns {Map<string, number>}
- */
-export const placesOf = services => new Map([...new Set(services)].sort().map((name, index) => [name, index]));
+/** The name in tokens.css of the colour of a built-in family. @param {string} family */
+export const colourOf = family => (KNOWN.has(family) ? `family-${family}` : undefined);
 
 /** @typedef {{family: string, traces: number, withErrors: number}} Share */
 

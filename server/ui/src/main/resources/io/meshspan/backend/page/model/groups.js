@@ -32,7 +32,8 @@ export function grouped(list, state) {
   if (state.group === 'off') return [plain(list)];
   const hidden = new Set(state.hide.split('.'));
   // Single spans outnumber requests, but they are neither longer nor fail more often.
-  const areSinglesApart = (BY_TIME.has(state.sort) && !list[0]?.match) || hidden.has('single');
+  const isNewestOfAll = BY_TIME.has(state.sort) && state.spans !== 'requests' && !state.shortest && !state.failed;
+  const areSinglesApart = isNewestOfAll || hidden.has('single');
   /** @param {string} group */
   const idOf = group => (group === 'single' && !areSinglesApart ? 'request' : group);
   const groups = GROUPS

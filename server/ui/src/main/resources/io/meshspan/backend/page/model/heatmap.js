@@ -12,7 +12,7 @@ import {apiDuration, parseDuration} from './time.js';
  */
 
 /** The parameters of the URL without a selection. */
-export const NO_SELECTION = Object.freeze({since: '', until: '', shortest: '', longest: ''});
+export const NO_SELECTION = Object.freeze({since: '', until: '', shortest: '', longest: '', failed: ''});
 
 /** A factor of 1,000, so that the axis has labels even if all durations are alike. */
 const MIN_ROWS = 10;

@@ -13,17 +13,15 @@ export const isSlowestFirst = ({sort}) => sort === 'duration' || sort === 'longe
 export function filtersOf(state) {
   const {service, operation, q, family} = state;
   const nanos = (/** @type {string} */ text) => (text ? apiDuration(parseDuration(text) ?? 0) : '');
-  const tags = parseTags(state.tags);
-  const hasTags = Object.keys(tags).length > 0;
   return {
     service,
     operation,
     q,
-    tags: hasTags ? JSON.stringify(tags) : '',
+    attribute: parseTags(state.tags),
     minDuration: nanos(state.minDuration),
     maxDuration: nanos(state.maxDuration),
     // These filters can name any span of a trace, not only its requests.
-    spans: state.spans || (operation || hasTags || q || family ? 'all' : 'auto'),
+    spans: state.spans || (operation || state.tags || q || family ? 'all' : 'auto'),
   };
 }
 
@@ -32,6 +30,7 @@ export function areaFiltersOf(state) {
   const area = selectionOf(state);
   return {
     ...filtersOf(state),
+    areaFailed: state.failed && 'true',
     ...(area && {
       areaStart: state.since,
       areaEnd: state.until,
@@ -54,8 +53,8 @@ export const searchOf = state => ({
 export function filteringBy({field, value}, state) {
   if (field === 'name') return {operation: value};
   if (field === 'resource.service.name') return {service: value};
-  const tag = field === 'status' ? {error: 'true'} : {[keyOf(field)]: value};
-  return {tags: formatTags({...parseTags(state.tags), ...tag})};
+  const tag = formatTags(field === 'status' ? {error: 'true'} : {[keyOf(field)]: value});
+  return {tags: `${state.tags} ${tag}`.trim()};
 }
 
 /** A field of TraceQL without its scope. @param {string} field */

@@ -13,10 +13,9 @@ import {meshesOf, namingAmong} from './meshes.js';
  * @property {string} group request, single or stream
  * @property {string} by the value of the attribute that the search groups by; '' for none
  * @property {string} outcome of the root span, or ''
- * @property {Match | null} match the slowest span that the heatmap counts; null in the newest of all spans
- * @property {string} opensAt the ID of a matching span; '' if the span that names the trace matches
- * @property {bigint} start of the match, else of the trace; epoch nanoseconds
- * @property {number} duration of the match, else of the trace; nanoseconds
+ * @property {Match} match the slowest span that the heatmap counts
+ * @property {bigint} start of the match; epoch nanoseconds
+ * @property {number} duration of the match; nanoseconds
  * @property {number} traceDuration
  * @property {number} spanCount
  * @property {number} errorCount
@@ -41,21 +40,15 @@ export function summaries(answer) {
     group: trace.group,
     by: trace.by ?? '',
     outcome: trace.rootOutcome ?? '',
-    match: trace.match ?? null,
-    opensAt: trace.matchedSpanId ?? (trace.match?.first === false ? trace.match.spanId : ''),
-    start: BigInt((trace.match ?? trace).startUnixNano),
-    duration: Number((trace.match ?? trace).durationNano),
+    match: trace.match,
+    start: BigInt(trace.match.startUnixNano),
+    duration: Number(trace.match.durationNano),
     traceDuration: Number(trace.durationNano),
     spanCount: trace.spanCount,
     errorCount: trace.errorCount,
     nodes: trace.nodes.map((/** @type {any} */ node) => ({name: nameOf(node), spanCount: node.spanCount, errorCount: node.errorCount})),
-    families: familiesIn(trace),
+    families: inOrder(Object.keys(trace.families)),
   }));
-}
-
-/** @param {any} trace */
-function familiesIn(trace) {
-  return inOrder(Object.keys(trace.families));
 }
 
 /** @typedef {(a: Summary, b: Summary) => number} Order */

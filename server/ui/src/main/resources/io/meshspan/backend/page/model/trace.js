@@ -2,7 +2,7 @@
 // A trace in columns: row i of every column is the same span, in the order in which spans are shown.
 import {valueText} from './attributes.js';
 import {calleeOf} from './callee.js';
-import {colourOf, placesOf} from './families.js';
+import {colourOf} from './families.js';
 import {NO_REGISTRY, memberTitle} from './registry.js';
 import {stylesOf} from './series-colors.js';
 import {labelsOf} from './span-label.js';
@@ -22,7 +22,7 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
  * @property {Int32Array} subtreeEnd the first row after the span's descendants
  * @property {Uint8Array} failed 1 where the span has an error
  * @property {Int32Array} failedBelow errors among the descendants
- * @property {string[]} colour by its name in tokens.css
+ * @property {string[]} colour that of its built-in family, else of its process, by its name in tokens.css
  * @property {string[]} label the value of its key attribute, or ''
  * @property {string[]} place the process that a span ran in
  * @property {string[]} part what the process did in it: sends, receives, calls, serves, waits for a follower, or ''
@@ -60,20 +60,19 @@ export function readTrace(answer, registry = NO_REGISTRY) {
   const to = from.map((at, row) => at + Number(spans[row].durationNano ?? 0));
   const failed = Uint8Array.from(spans, span => (isError(span) ? 1 : 0));
   const place = spans.map(span => span.node);
-  const family = spans.map(span => span.family ?? 'other');
-  const services = placesOf(spans.map(span => span.service));
+  const nodeColor = new Map([...stylesOf(place, false)].map(([name, {colour}]) => [name, colour]));
   const rowOf = new Map(spans.map((span, row) => /** @type {[string, number]} */ ([span.spanId, row])).reverse());
   const rowsOf = (/** @type {string[]} */ ids = []) => ids.map(id => rowOf.get(id) ?? 0);
   return {
     id: answer.traceId, spans, start, from, to, depth, parent, failed, place, waiting, rowOf,
-    colour: spans.map((span, row) => colourOf(family[row], services.get(span.service) ?? 0)),
+    colour: spans.map((span, row) => colourOf(span.family) ?? nodeColor.get(place[row]) ?? ''),
     callee: callees({spans, parent, place}, registry),
     part: spans.map(span => PARTS[span.kind] ?? (span.follower ? `waits for ${span.follower}` : '')),
     length: to.reduce((most, at) => Math.max(most, at), 0),
     subtreeEnd: subtreeEnds(depth),
     failedBelow: sumBelow(failed, parent),
     label: labelsOf(spans, registry),
-    nodeColor: new Map([...stylesOf(place, false)].map(([name, {colour}]) => [name, colour])),
+    nodeColor,
     errors: [...failed.keys()].filter(row => failed[row]),
     resources: answer.resources,
     critical: sections(answer.criticalPath ?? [], rowOf, from),

@@ -1,7 +1,8 @@
 // @ts-check
 // Styles that all elements share, and navigation.
 import {css, unsafeCSS} from 'lit';
-import {FAMILIES, SERVICE_COLOURS} from '../model/families.js';
+import {FAMILIES} from '../model/families.js';
+import {SERIES_COLORS} from '../model/series-colors.js';
 
 export const base = css`
   :host { display: block; }
@@ -64,7 +65,7 @@ export const base = css`
 /** Classes that set --mark to the colour of a family or service. */
 export const marks = unsafeCSS([
   ...[...FAMILIES, 'other'].map(name => `.family-${name} { --mark: var(--family-${name}); }`),
-  ...Array.from({length: SERVICE_COLOURS}, (_, number) => `.service-${number} { --mark: var(--service-${number}); }`),
+  ...SERIES_COLORS.map(name => `.${name} { --mark: var(--${name}); }`),
 ].join('\n'));
 
 /** Tells the parent of an element what the reader did. @param {EventTarget} from @param {string} name @param {unknown} [detail] */

@@ -3,14 +3,15 @@
 import {unitOf} from '../model/service-series.js';
 import {servicePath} from '../model/route.js';
 import {hrefOf, isFailing, latencyText, rateText, shareText} from '../model/services.js';
-import {figure, sum} from '../model/sums.js';
+import {figure, millis, sum} from '../model/sums.js';
+import {clock} from '../model/time.js';
 import {stats} from '../parts/stats.js';
 import {verdictOf} from './parts.js';
 
 /** @param {import('../model/service-series.js').Service} service @param {import('../model/services.js').Figures} part */
 export const serviceFigures = (service, part) =>
   stats([
-    {label: 'Rate', value: rateText(part.rate ?? 0)},
+    {label: 'Rate', value: rateText(part.rate ?? 0), note: sinceFirst(service, part)},
     {
       label: 'Errors',
       value: shareText(part.errorShare ?? 0),
@@ -21,6 +22,17 @@ export const serviceFigures = (service, part) =>
     {label: 'p95', value: latencyText(part), href: hrefOf(part.slowTrace)},
     {label: {request: 'Requests', message: 'Messages', call: 'Calls'}[unitOf(service)], value: figure(part.count)},
   ]);
+
+/**
+ * The curve of a service that began during the range starts there, above the mean of the range.
+ * @param {import('../model/service-series.js').Service} service @param {import('../model/services.js').Figures} part
+ */
+function sinceFirst({start, end, series}, {count}) {
+  const first = series[0]?.at ?? start;
+  const share = (millis(end) - millis(first)) / (millis(end) - millis(start));
+  if (!(share < 0.9)) return '';
+  return `${rateText((1000 * count) / (millis(end) - millis(first)))} since ${clock(BigInt(first))}`;
+}
 
 /**
  * Requests count at the entry points, so that one that passes several services counts once.

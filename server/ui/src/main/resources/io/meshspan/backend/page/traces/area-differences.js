@@ -127,7 +127,8 @@ class AreaDifferences extends LitElement {
   whyNone() {
     const {selection, rest} = this.answer;
     if (selection.comparedTraces < MIN_TRACES) return `Select at least ${MIN_TRACES} traces to compare them.`;
-    if (rest.comparedTraces === 0) return 'Nothing is outside of the selection to compare it with.';
+    if (rest.comparedTraces === 0)
+      return 'Nothing is outside of the selection. Remove a filter, or choose a longer time range.';
     return 'No attribute is clearly more common in the selection.';
   }
 

@@ -7,19 +7,20 @@ import {base, go, value} from '../parts/base.js';
 import {Loader} from '../parts/loader.js';
 import {pathTo, readState, tracePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
-import {clock, duration} from '../model/time.js';
+import {duration, shortTime} from '../model/time.js';
 
 const DEFAULTS = Object.freeze({first: '', second: '', before: ''});
-const AROUND = 600_000_000_000n;
-const MOST_OFFERS = 13;
-
-/** Enough for a stable median, and quick to read. */
-const SAMPLE = 200;
 
 /** @param {URL} url */
-export const view = url => html`<compare-view .state=${readState(url, DEFAULTS)}></compare-view>`;
+export function view(url) {
+  const state = readState(url, DEFAULTS);
+  // A single trace is the one to explain, whichever parameter has it.
+  return html`<compare-view
+    .state=${state.second ? state : {...state, first: '', second: state.first}}
+  ></compare-view>`;
+}
 
-/** Two traces side by side, operation by operation. With one, it offers others of the same operation. */
+/** A trace beside its baseline, operation by operation. The backend chooses the baseline unless one is entered. */
 class CompareView extends LitElement {
   static properties = {state: {}};
   static styles = [
@@ -42,8 +43,17 @@ class CompareView extends LitElement {
       td {
         min-width: 90px;
       }
+      td:nth-child(2),
+      td:nth-child(3) {
+        width: 27%; /* so that their bars have one scale */
+      }
       td a {
         text-decoration: underline;
+      }
+      td code {
+        display: block;
+        max-width: 60ch;
+        overflow-wrap: anywhere;
       }
       .differs {
         background: var(--notice-wash);
@@ -55,43 +65,15 @@ class CompareView extends LitElement {
     super();
     /** @type {Record<string, string>} */
     this.state = DEFAULTS;
-    this.loader = new Loader(this, signal => this.load(signal));
+    this.loader = new Loader(this, signal => {
+      const {first, second, before} = this.state;
+      return api.compare({first, second, before}, signal);
+    });
   }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
-    if (changed.has('state') && this.state.first) this.loader.restart();
-  }
-
-  /** @param {AbortSignal} signal */
-  async load(signal) {
-    const {first, second} = this.state;
-    const comparison = await api.compare(first, second || first, signal);
-    if (second) return {comparison};
-    const {name, service, traceId, startUnixNano} = comparison.first;
-    // An incident's link gives its beginning: the traces before it were healthy.
-    const before = /^\d{1,19}$/.test(this.state.before) ? BigInt(this.state.before) : null;
-    const start = BigInt(startUnixNano);
-    const search = async (/** @type {object} */ filters) => {
-      const scope = before ? {start: before - AROUND, end: before} : {start: start - AROUND, end: start + AROUND};
-      const {traces} = await api.search(
-        {operation: name, service, ...filters},
-        {...scope, mesh: this.state.mesh},
-        signal,
-      );
-      return /** @type {any[]} */ (traces).filter(trace => trace.traceId !== traceId);
-    };
-    const [newest, succeeded] = await Promise.all([
-      search({limit: MOST_OFFERS}),
-      search({limit: SAMPLE, tags: '{"error":"false"}'}),
-    ]);
-    const healthy = succeeded
-      .filter(trace => !trace.errorCount && trace.firstName === name && trace.firstService === service)
-      .sort((a, b) => a.durationNano - b.durationNano);
-    const typical = healthy[(healthy.length - 1) >> 1];
-    if (before && typical) go(this, pathTo('/compare', {first: typical.traceId, second: traceId}), 'replace');
-    const others = newest.filter(trace => trace.traceId !== typical?.traceId);
-    return {comparison, others: typical ? [{...typical, among: healthy.length}, ...others] : others};
+    if (changed.has('state') && this.state.second) this.loader.restart();
   }
 
   /** @param {Record<string, string>} change */
@@ -104,67 +86,40 @@ class CompareView extends LitElement {
       <div class="top">
         <h1>Compare two traces</h1>
         ${[
-          ['first', 'First trace ID'],
-          ['second', 'Second trace ID'],
+          ['first', 'Baseline trace ID', 'a typical trace'],
+          ['second', 'Trace ID', ''],
         ].map(
-          ([name, label]) =>
+          ([name, label, example]) =>
             html` <label class="field"
               >${label}<input
                 name=${name}
                 .value=${this.state[name]}
+                placeholder=${example}
                 spellcheck="false"
                 @change=${value(id => go(this, this.pathWith({[name]: id.trim()})))}
             /></label>`,
         )}
       </div>
-      ${this.state.first
-        ? this.loader.render('Comparing', ({comparison, others}) =>
-            others ? this.offers(comparison.first, others) : differences(comparison),
-          )
+      ${this.state.second
+        ? this.loader.render('Comparing', differences)
         : html`<page-state
             heading="No trace is chosen"
             text="Enter two trace IDs, or press Compare in a trace."
           ></page-state>`}
     </div>`;
   }
-
-  /** @param {any} first @param {any[]} others */
-  offers(first, others) {
-    return html`<section class="panel">
-      <h2>Compare ${first.name} (${duration(Number(first.durationNano))}, ${counted(first.spanCount, 'span')}) with</h2>
-      ${others.length === 0
-        ? html`<p class="muted">
-            No other trace has this operation
-            ${this.state.before ? 'in the ten minutes before the incident' : 'within ten minutes'}. Enter a trace ID.
-          </p>`
-        : html`<ul>
-            ${others.map(
-              trace =>
-                html` <li>
-                  <a href=${this.pathWith({second: trace.traceId})}
-                    >${clock(BigInt(trace.startUnixNano))} on ${trace.firstService}</a
-                  >: ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}
-                  ${trace.errorCount > 0 ? toned('failure', counted(trace.errorCount, 'error')) : ''}
-                  ${trace.among
-                    ? html`<strong>Typical:</strong> the median of ${counted(trace.among, 'trace')} without errors`
-                    : ''}
-                </li>`,
-            )}
-          </ul>`}
-    </section>`;
-  }
 }
 
-/** @param {{first: any, second: any, rows: any[], partial: boolean}} comparison */
-function differences({first, second, rows, partial}) {
+/** @param {{first: any, second: any, baseline?: any, rows: any[], partial: boolean}} comparison */
+function differences({first, second, baseline, rows, partial}) {
   const longest = Math.max(
     1,
     ...rows.flatMap(row => [row.first, row.second]).map(side => Number(side?.totalNano ?? 0)),
   );
-  const head = (/** @type {any} */ trace) =>
+  const head = (/** @type {string} */ label, /** @type {any} */ trace) =>
     html`<th>
-      <a href=${tracePath(trace.traceId)}>${clock(BigInt(trace.startUnixNano))}</a>:
-      ${duration(Number(trace.durationNano))}, ${counted(trace.spanCount, 'span')}
+      ${label}: <a href=${tracePath(trace.traceId)}>${shortTime(BigInt(trace.startUnixNano))}</a>,
+      ${counted(trace.spanCount, 'span')}
     </th>`;
   const cell = (/** @type {any} */ trace, /** @type {any} */ side) =>
     html`<td>
@@ -172,21 +127,39 @@ function differences({first, second, rows, partial}) {
         ? html` <a href=${tracePath(trace.traceId, {span: side.spanId})}>${duration(Number(side.totalNano))}</a>
             <span class="muted small"
               >${side.spanCount > 1
-                ? `× ${side.spanCount}, slowest ${duration(Number(side.maxNano))} on `
+                ? `in total, ${side.spanCount} spans, slowest ${duration(Number(side.maxNano))} on `
                 : ''}${side.node}</span
             >
             ${side.errorCount > 0 ? toned('failure', `${side.errorCount} failed`) : ''}
             <div class="bar" .style=${`width:${(100 * side.totalNano) / longest}%`}></div>`
         : html`<span class="muted">absent</span>`}
     </td>`;
+  const among =
+    baseline &&
+    `the median of ${counted(baseline.traceCount, 'trace')} ${baseline.errorCount ? 'with the fewest' : 'without'} errors`;
   return html`<section class="panel">
+    ${baseline
+      ? html`<p class="muted">
+          ${baseline.typical
+            ? `The baseline is typical of ${second.name}: ${among}, at the usual latency.`
+            : `Many traces take as long as this one. The baseline is a faster one: ${among} that took at most half as long.`}
+          <a
+            href=${pathTo('/traces', {
+              service: second.service,
+              operation: second.name,
+              file: api.isInFile(second.traceId) ? api.openFileName() : '',
+            })}
+            >Find another</a
+          >
+        </p>`
+      : ''}
     <div class="scrolling" tabindex="0" role="group" aria-label="Differences">
       <table>
         <thead>
           <tr>
             <th>Operation</th>
-            ${head(first)}${head(second)}
-            <th class="number">In the second</th>
+            ${head('Baseline', first)}${head('This trace', second)}
+            <th class="number">Change</th>
           </tr>
         </thead>
         <tbody>
@@ -196,8 +169,10 @@ function differences({first, second, rows, partial}) {
                 <td .style=${`padding-left:${8 + Math.min(row.depth, 14) * 12}px`}>
                   ${row.name}
                   <span class="muted small"
-                    >${['INTERNAL', 'UNSPECIFIED'].includes(row.kind) ? '' : row.kind.toLowerCase()}</span
+                    >${['INTERNAL', 'UNSPECIFIED'].includes(row.kind) ? '' : row.kind.toLowerCase()}
+                    ${row.database}</span
                   >
+                  ${row.statement ? html`<code class="small">${row.statement}</code>` : ''}
                 </td>
                 ${cell(first, row.first)}${cell(second, row.second)}
                 <td class="number">${change(row)}</td>
@@ -212,7 +187,7 @@ function differences({first, second, rows, partial}) {
 
 /** @param {any} row */
 function change({first, second}) {
-  if (!first || !second) return toned('warning', first ? 'removed' : 'added');
+  if (!first || !second) return toned('warning', first ? 'missing' : 'added');
   const [nanos, spans] = [second.totalNano - first.totalNano, second.spanCount - first.spanCount];
   const signed = (/** @type {number} */ number, /** @type {string} */ text) => `${number < 0 ? '−' : '+'}${text}`;
   const isLarge = Math.abs(nanos) > Math.max(1e6, Math.min(first.totalNano, second.totalNano));

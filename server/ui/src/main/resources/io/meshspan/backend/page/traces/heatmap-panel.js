@@ -3,7 +3,6 @@ import {LitElement, html, css} from 'lit';
 import {panels} from '../charts/styles.js';
 import {MIN_OPACITY} from '../draw/heatmap.js';
 import {NO_SELECTION, selecting, selectionOf, unitOf} from '../model/heatmap.js';
-import {filteringBy} from '../model/search.js';
 import {count, duration} from '../model/time.js';
 import {base, detail, send} from '../parts/base.js';
 import {areaText} from './duration-heatmap.js';
@@ -85,15 +84,16 @@ class HeatmapPanel extends LitElement {
     const {spanCount, errorCount, areRequests, estimatedUpTo} = heatmap;
     const subset = areRequests ? 'requests' : 'all';
     const selection = selectionOf(this.state);
-    const showFailed = () =>
-      this.change({...filteringBy({field: 'status', value: 'error'}, this.state), spans: subset});
+    // A filter on errors would leave nothing to compare the failed ones with.
+    const tags = this.state.tags.replace(/(^|\s)error=true(?=\s|$)/i, '').trim();
+    const showFailed = () => this.change({...NO_SELECTION, failed: 'on', tags, spans: subset});
     return html`<section class="panel" aria-label="Duration">
       <div class="line">
         <h2>Duration</h2>
         <p class="counts muted">
           ${estimatedUpTo ? 'About' : ''} ${count(spanCount)} ${unitOf(spanCount, areRequests)}
           ${errorCount > 0
-            ? html`<button class="plain error" title="Show only these" @click=${showFailed}>
+            ? html`<button class="plain error" title="List these, and what sets them apart" @click=${showFailed}>
                 ${count(errorCount)} failed
               </button>`
             : ''}
@@ -115,18 +115,22 @@ class HeatmapPanel extends LitElement {
         @interact=${() => send(this, 'interact')}
         @select-area=${detail(area => this.select(area))}
       ></duration-heatmap>
-      <div class="line">${selection ? this.selected(selection) : this.hint()}${this.legend(heatmap)}</div>
+      <div class="line">
+        ${selection || this.state.failed ? this.selected(selection) : this.hint()}${this.legend(heatmap)}
+      </div>
     </section>`;
   }
 
   hint() {
-    return html`<p class="muted small">Drag over an area to see its traces and what sets them apart.</p>`;
+    return html`<p class="muted small">Drag over an area, or click the failed ones, to see what sets them apart.</p>`;
   }
 
-  /** @param {import('../model/heatmap.js').Area} area */
+  /** @param {import('../model/heatmap.js').Area | null} area */
   selected(area) {
-    const {since, until} = this.state;
-    return html`<p><span class="muted">Selection</span> ${areaText(area)}</p>
+    const {since, until, failed} = this.state;
+    return html`<p>
+        <span class="muted">Selection</span> ${[failed && 'Failed', area && areaText(area)].filter(Boolean).join(' · ')}
+      </p>
       ${since
         ? html`<button class="zoom" @click=${() => this.change({from: since, to: until, ...NO_SELECTION})}>
             Zoom in

@@ -1,6 +1,7 @@
 // @ts-check
 import {LitElement, html, css} from 'lit';
 import * as api from '../api.js';
+import {pathTo} from '../model/route.js';
 import {base, send} from '../parts/base.js';
 
 /** Opens a file of traces in place of the stored ones, and closes it. Sends `file-change` with its name, or ''. */
@@ -32,7 +33,8 @@ class OpenFile extends LitElement {
   /** @param {File | null} file */
   use(file) {
     api.openFile(file);
-    send(this, 'file-change', file?.name ?? '');
+    if (file || this.name) send(this, 'file-change', file?.name ?? '');
+    this.requestUpdate();
   }
 
   /** @param {Event} event */
@@ -43,8 +45,10 @@ class OpenFile extends LitElement {
   }
 
   render() {
-    return html`${this.name
-        ? html`<strong>${this.name}</strong><button @click=${() => this.use(null)}>Close the file</button>`
+    const file = this.name || api.openFileName();
+    return html`${file
+        ? html`<strong>${this.name || html`<a href=${pathTo('/traces', {file})}>Back to ${file}</a>`}</strong
+            ><button @click=${() => this.use(null)}>Close the file</button>`
         : ''}
       <button
         title="OTLP, Jaeger, Zipkin or Tempo. It is not stored."

@@ -54,7 +54,8 @@ class SaveTraces extends LitElement {
   }
 
   render() {
-    return this.ids.length === 0 || this.ids.some(api.isInFile)
+    if (this.ids.some(api.isInFile)) return html`<span class="muted">From ${api.openFileName()}</span>`;
+    return this.ids.length === 0
       ? ''
       : html` <button title="Save as OTLP JSON" ?disabled=${Boolean(this.progress)} @click=${this.save}>
             ${this.progress || 'Save'}

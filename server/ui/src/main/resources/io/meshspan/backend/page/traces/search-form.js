@@ -48,7 +48,7 @@ class SearchForm extends LitElement {
       ${this.field('service', 'any', 'service', 'services')}
       <datalist id="services">${this.services.map(name => html`<option value=${name}></option>`)}</datalist>
       ${this.field('operation', 'any', 'operation')}
-      ${this.field('tags', 'error=true http.route=/cart', 'tags')}
+      ${this.field('tags', 'error=true tenant!=acme size>100', 'tags')}
       ${this.field('minDuration', '1.5ms', 'short')}
       ${this.field('maxDuration', '2s', 'short')}
     </form>`;

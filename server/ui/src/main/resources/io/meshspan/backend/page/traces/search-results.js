@@ -101,7 +101,7 @@ class SearchResults extends LitElement {
       state,
     } = this;
     const matching = ofFamily(traces, state.family);
-    const groups = grouped(sorted(matching, state.sort), state);
+    const groups = grouped(sorted(matching, state.sort), {...state, spans});
     const shown = groups.filter(group => state.by || !group.isHidden).flatMap(group => group.traces);
     const families = new Set(traces.flatMap((/** @type {{families: string[]}} */ trace) => trace.families));
     // A family in the URL would otherwise switch from requests to all spans.

@@ -6,7 +6,7 @@ import {base, detail, go} from '../parts/base.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import {Shortcuts} from '../parts/shortcuts.js';
-import {pathOfQuery, queryOf} from '../model/completion.js';
+import {pathOfQuery} from '../model/completion.js';
 import {searchProblems} from '../model/filters.js';
 import {NO_SELECTION, readHeatmap, selectionOf} from '../model/heatmap.js';
 import {incidents} from '../model/incidents.js';
@@ -14,6 +14,7 @@ import {pathTo, readState} from '../model/route.js';
 import {areaFiltersOf, filtersOf, isSlowestFirst, searchOf} from '../model/search.js';
 import {ALWAYS, isFixed, isLive, scope} from '../model/time-range.js';
 import {summaries} from '../model/summaries.js';
+import {newestRange} from '../services/requests.js';
 import '../parts/mesh-chooser.js';
 import '../parts/query-line.js';
 import '../parts/time-range.js';
@@ -29,7 +30,7 @@ const DEFAULTS = Object.freeze({
   sort: 'newest', limit: '200', group: 'on', hide: '', by: '', open: '', file: '',
 });
 
-/** The fields of the form. They write the query line; a query that is entered there replaces them. */
+/** The fields of the form. They write the query line; a query that is entered there replaces what it shows. */
 const FIELDS = ['service', 'operation', 'tags', 'minDuration', 'maxDuration'];
 
 /** Parameters that change how results are shown: no steps to go back to. */
@@ -75,7 +76,9 @@ class SearchView extends LitElement {
 
   get isValid() { return Object.keys(this.problems).length === 0; }
 
-  get selection() { return this.isValid ? selectionOf(this.state) : null; }
+  get isFiltered() { return ['q', ...FIELDS].some(key => this.state[key]); }
+
+  get selection() { return this.isValid && Boolean(this.state.failed || selectionOf(this.state)); }
 
   /** @returns {import('../api.js').Scope} */
   get time() { return this.state.file && !isFixed(this.state) ? ALWAYS : scope(this.state, Date.now()); }
@@ -108,10 +111,11 @@ class SearchView extends LitElement {
     const [answer, services, registry] = await Promise.all([
       api.matching('search', searchOf(state), state.file, time, signal), api.services(signal).catch(() => null), api.registry()]);
     const status = answer.traces.length > 0 ? null : await api.status(signal).catch(() => null);
+    const newest = status && !state.file && !this.isFiltered ? await newestRange(state.mesh, signal).catch(() => null) : null;
     const traces = summaries(answer);
     const names = services?.services.map((/** @type {any} */ service) => service.name) ?? [];
     return {
-      traces, status, registry, time, problems: /** @type {string[]} */ (answer.problems ?? []), at: Date.now(), spans: answer.spans,
+      traces, status, newest, registry, time, form: answer.form, problems: /** @type {string[]} */ (answer.problems ?? []), at: Date.now(), spans: answer.spans,
       isSlowestFirst: isSlowestFirst(state), isLimited: Boolean(answer.partial && !answer.timedOut), isTimedOut: Boolean(answer.timedOut),
       services: [...new Set([...names, ...traces.flatMap(trace => trace.nodes.map(node => node.name))])].sort(),
     };
@@ -165,6 +169,9 @@ class SearchView extends LitElement {
 
   render() {
     const {state} = this;
+    const form = this.isValid ? this.search.value?.form : undefined;
+    // What the line does not show stays in the form.
+    const kept = state.q ? Object.fromEntries(FIELDS.map(key => [key, state[key]])) : form?.kept;
     return html`<div class="body">
       <div class="top"><h1>Traces</h1>
         ${state.file ? '' : html`<mesh-chooser .state=${state} @state-change=${detail(change => this.write(change))}></mesh-chooser>`}
@@ -172,7 +179,7 @@ class SearchView extends LitElement {
           @switch-live=${this.switchLive} @state-change=${detail(change => this.write({...change, ...NO_SELECTION}))}></time-range></div>
       <section class="panel" aria-label="Filters"><search-form .state=${state} .services=${this.search.value?.services ?? []}
         .problems=${this.problems} @state-change=${detail(change => this.write({...change, q: ''}))}></search-form>
-        <div class="line"><query-line .query=${state.q || (this.isValid ? queryOf(state) : '')} .time=${state} @query=${detail(text => go(this, pathOfQuery(text, state)))}></query-line>
+        <div class="line"><query-line .query=${state.q || (form?.traceQl ?? '')} .time=${state} @query=${detail(text => go(this, pathOfQuery(text, state, {...kept, spans: state.spans})))}></query-line>
           <open-file .name=${state.file} @file-change=${detail(file => this.showFile(file))}></open-file></div></section>
       ${this.search.value?.problems.map(problem => html`<p class="notice" role="alert">${problem}</p>`)}
       ${invalidFilters(this.problems, change => this.write(change)) ?? this.results()}
@@ -200,24 +207,26 @@ class SearchView extends LitElement {
     return html`<div class="panel placeholder">${this.heatmap.render('Counting spans', panel)}</div>`;
   }
 
-  /** @param {{status: any, services: string[]}} found */
-  empty({status, services}) {
+  /** @param {{status: any, services: string[], form: any, newest: Record<string, string> | null}} found */
+  empty({status, services, form, newest}) {
     const {state} = this;
     if (this.selection) {
       return html`<page-state heading="No traces in the selection"><button @click=${() => this.write(NO_SELECTION)}>Clear selection</button></page-state>`;
     }
-    if (state.spans === 'requests') {
+    const unknown = form.unknownAttributes.join(' or ');
+    if (state.spans === 'requests' && !unknown) {
       return html`<page-state heading="No requests found"><button @click=${() => this.write({spans: 'all'})}>Show all spans</button></page-state>`;
     }
-    const isFiltered = ['q', 'mesh', ...FIELDS].some(key => state[key]) || isFixed(state);
-    if (!isFiltered && !state.file && !status?.spansReceived && services.length === 0) {
+    if (newest) {
+      return html`<page-state heading="No traces found" text="Spans have been received, but none in this time range.">
+          <button @click=${() => this.write(newest)}>Show the newest traces</button></page-state>`;
+    }
+    if (!this.isFiltered && !state.mesh && !isFixed(state) && !state.file && !status?.spansReceived && services.length === 0) {
       return html`<first-span .port=${status?.ports?.otlpHttp ?? 4318}></first-span>`;
     }
-    return isFiltered
-      ? html`<page-state heading="No traces found" text="No trace in this time range matches all filters.">
-          <button class="clear" @click=${() => go(this, pathTo('/traces', {file: state.file}))}>Clear all filters</button></page-state>`
-      : html`<page-state heading="No traces found" text="Spans have been received, but none in this time range.">
-          <button @click=${() => this.write({range: '24h'})}>Search the last 24 hours</button></page-state>`;
+    return html`<page-state heading="No traces found"
+        .text=${unknown ? `No span in this time range has the attribute ${unknown}.` : 'No trace in this time range matches all filters.'}>
+      <button class="clear" @click=${() => go(this, pathTo('/traces', {file: state.file}))}>Clear all filters</button></page-state>`;
   }
 }
 customElements.define('search-view', SearchView);

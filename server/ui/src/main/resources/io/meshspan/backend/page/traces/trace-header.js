@@ -3,6 +3,7 @@ import {LitElement, html, css} from 'lit';
 import {base, marks, send} from '../parts/base.js';
 import {stats} from '../parts/stats.js';
 import {absolute, ago, count, duration, shortTime} from '../model/time.js';
+import {colourOf, inOrder} from '../model/families.js';
 import {criticalOperations} from '../model/operations.js';
 import {places} from '../model/trace.js';
 
@@ -54,6 +55,10 @@ class TraceHeader extends LitElement {
         align-items: center;
         overflow-wrap: anywhere;
       }
+      .node .mark {
+        width: 4px;
+        height: 16px;
+      }
       .failure {
         display: grid;
         gap: 2px;
@@ -96,6 +101,7 @@ class TraceHeader extends LitElement {
   render() {
     const {trace} = this;
     const nodes = places(trace);
+    const own = trace.to[trace.titleRow] - trace.from[trace.titleRow];
     const linked = trace.spans.filter(
       (/** @type {any} */ span) => span.attributes.at(-1)?.key === 'meshspan.linked_trace',
     ).length;
@@ -103,7 +109,11 @@ class TraceHeader extends LitElement {
         <span class="mark"></span>${trace.spans[trace.titleRow].name}
       </h1>
       ${stats([
-        {label: 'Duration', value: trace.length === 0 ? 'Instant' : duration(trace.length)},
+        {
+          label: 'Duration',
+          value: trace.length === 0 ? 'Instant' : duration(trace.length),
+          note: own > 0 && 2 * own < trace.length ? `request ${duration(own)}` : '',
+        },
         {
           label: 'Started',
           value: html`<span title=${absolute(trace.start)}>${shortTime(trace.start)}</span>`,
@@ -115,17 +125,20 @@ class TraceHeader extends LitElement {
         this.hops > 0 && {label: 'Hops', value: count(this.hops)},
         {label: 'Trace ID', value: html`<span class="mono">${trace.id}</span>`},
       ])}
-      <ul class="nodes" aria-label="Nodes">
+      <ul class="nodes" aria-label="Nodes and families">
         ${nodes
           .slice(0, MOST_NODES)
           .map(
             node =>
-              html` <li .style=${`--mark:var(--${trace.nodeColor.get(node.name)})`}>
+              html` <li class="node ${trace.nodeColor.get(node.name)}">
                 <span class="mark"></span>${node.name} <span class="muted">${count(node.spans)}</span>${node.errors
                   ? html`<span class="error">${node.errors} failed</span>`
                   : ''}
               </li>`,
           )}
+        ${inOrder(trace.spans.map((/** @type {any} */ span) => span.family))
+          .filter(colourOf)
+          .map(family => html`<li class=${colourOf(family)}><span class="mark"></span>${family}</li>`)}
       </ul>
       ${trace.errors.length > 0 ? this.errors() : ''}<slot></slot>${this.shifts.size > 0 ? this.clocks() : ''}
       ${this.state.path === 'on' && trace.spans.length > 1 ? this.criticalPath() : ''}`;

@@ -95,9 +95,9 @@ class TraceList extends LitElement {
 
   /** @param {import('../model/summaries.js').Summary} trace */
   row(trace) {
-    const inner = trace.match?.first === false ? trace.match : null;
+    const inner = trace.match.first ? null : trace.match;
     return html`<tr>
-      <td><a class="root" href=${tracePath(trace.id, {span: trace.opensAt})}>
+      <td><a class="root" href=${tracePath(trace.id, {span: inner?.spanId ?? ''})}>
         <span class="text">${trace.name} <span class="from muted">${trace.service}${trace.called ? ` → ${trace.called}` : ''}</span>
           ${inner ? html`› ${inner.name} <span class="from muted">${inner.service}</span>` : ''}
           ${trace.isRootMissing ? html`<span class="outcome" title="The root span has not been received. This is the earliest span.">root missing</span>` : ''}

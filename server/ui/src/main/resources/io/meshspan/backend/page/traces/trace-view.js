@@ -258,7 +258,7 @@ class TraceView extends LitElement {
   /** @param {Trace} trace @param {boolean} hasNoBars */
   actions(trace, hasNoBars) {
     return html`
-      <button ?hidden=${hasNoBars} @click=${() => go(this, pathTo('/compare', {first: trace.id}))}>Compare</button>
+      <button ?hidden=${hasNoBars} @click=${() => go(this, pathTo('/compare', {second: trace.id}))}>Compare</button>
       <save-traces .ids=${[trace.id]}></save-traces>${this.link()}${traceLogsLink(trace)}
       ${this.state.root ? html`<button class="whole" @click=${() => this.write({root: '', zoom: ''})}>Show the whole trace</button>`
         : this.state.zoom ? html`<button title="Zoom out (0)" @click=${() => this.write({zoom: ''})}>Zoom out</button>` : ''}`;

@@ -1,0 +1,143 @@
+package io.meshspan.query.heatmap;
+
+import io.meshspan.query.QueryService;
+import io.meshspan.query.TraceSummary;
+import io.meshspan.query.analysis.TraceComparison.Operation;
+import io.meshspan.query.heatmap.MatchingSpans.Subset;
+import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import io.meshspan.store.node.MeshId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The healthy trace that another is compared with: the median of the same request without errors,
+ * at its usual latency. That is not the median of all, since a fault may have lasted for hours.
+ *
+ * @param traceCount the number of sampled traces that it is the median of
+ * @param errorCount its failed spans: 0 unless every sampled trace has some
+ * @param isTypical false if the other trace has the usual latency, and this one is a faster one
+ */
+public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean isTypical) {
+  private static final long AROUND = Duration.ofDays(1).toNanos();
+
+  /** So many fast traces in a row are a healthy period, and not some hits of a cache. */
+  private static final int RUN = 10;
+
+  /** A duration is usual up to this multiple of the slowest in the fastest run. */
+  private static final double TOLERANCE = 1.5;
+
+  private record Candidate(TraceId id, long start, long nanos, long errors) {}
+
+  /**
+   * Searches the day before and after a trace.
+   *
+   * @param before the start of a known fault, to search the day before that instead
+   */
+  public static Optional<Baseline> of(Trace trace, OptionalLong before, QueryService queries) {
+    Span request = TraceSummary.first(trace);
+    long at = Math.max(0, before.orElse(request.startEpochNanos()));
+    TimeRange around = new TimeRange(at, at).widenedBy(AROUND);
+    MatchingSpans named =
+        MatchingSpans.of(
+            queries.inMesh(MeshId.of(request.resource())),
+            before.isPresent() ? new TimeRange(around.startEpochNanos(), at) : around,
+            new SpanPredicate.OnService(request.service()::equals)
+                .and(new SpanPredicate.OnName(request.name()::equals)),
+            List.of(),
+            Subset.ALL);
+    List<Candidate> all = sample(named, trace);
+    double usual = TOLERANCE * slowestOfFastestRun(all);
+    Optional<Baseline> typical = median(all, usual, true);
+    long nanos = longestSpan(trace);
+    if (typical.isEmpty() || nanos > usual || errorsIn(trace) > typical.get().errorCount()) {
+      return typical;
+    }
+    // The fault may be in every period, or so old that the sample has too few healthy traces.
+    MatchingSpans faster = named.having(SpanPredicate.OnDuration.between(0, nanos / 2));
+    return median(sample(faster, trace), nanos / 2.0, false)
+        .filter(each -> each.errorCount() <= typical.get().errorCount())
+        .or(() -> typical);
+  }
+
+  /** The other traces of the same request that have the fewest errors, oldest first. */
+  private static List<Candidate> sample(MatchingSpans spans, Trace of) {
+    Operation request = Operation.of(TraceSummary.first(of));
+    Set<Operation> steps = stepsOf(of);
+    List<Candidate> found = new ArrayList<>();
+    TraceSample.read(
+        spans,
+        (trace, matching) -> {
+          Span first = TraceSummary.first(trace);
+          if (!trace.id().equals(of.id())
+              && matching.contains(first)
+              && Operation.of(first).equals(request)
+              && overlap(steps, stepsOf(trace))) {
+            found.add(
+                new Candidate(
+                    trace.id(), first.startEpochNanos(), longestSpan(trace), errorsIn(trace)));
+          }
+        });
+    long fewest = found.stream().mapToLong(Candidate::errors).min().orElse(0);
+    found.removeIf(each -> each.errors() > fewest);
+    found.sort(Comparator.comparingLong(Candidate::start));
+    return found;
+  }
+
+  private static Set<Operation> stepsOf(Trace trace) {
+    Operation request = Operation.of(TraceSummary.first(trace));
+    return trace.spans().stream()
+        .map(Operation::of)
+        .filter(each -> !each.equals(request))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether most steps of the shorter trace are in the longer one. A fault adds steps or skips
+   * them; another request under the same name, as of a gateway or GraphQL, has different ones.
+   */
+  private static boolean overlap(Set<Operation> some, Set<Operation> others) {
+    int fewest = Math.min(some.size(), others.size());
+    return fewest == 0 || 2 * some.stream().filter(others::contains).count() > fewest;
+  }
+
+  private static long slowestOfFastestRun(List<Candidate> all) {
+    int length = Math.max(2, Math.min(RUN, all.size() / 4));
+    long lowest = Long.MAX_VALUE;
+    for (int end = length; end <= all.size(); end++) {
+      List<Candidate> run = all.subList(end - length, end);
+      lowest = Math.min(lowest, run.stream().mapToLong(Candidate::nanos).max().orElseThrow());
+    }
+    return lowest;
+  }
+
+  private static Optional<Baseline> median(List<Candidate> all, double limit, boolean isTypical) {
+    List<Candidate> kept =
+        all.stream()
+            .filter(each -> each.nanos() <= limit)
+            .sorted(Comparator.comparingLong(Candidate::nanos))
+            .toList();
+    return kept.stream()
+        .skip(kept.size() / 2)
+        .findFirst()
+        .map(middle -> new Baseline(middle.id(), kept.size(), middle.errors(), isTypical));
+  }
+
+  private static long errorsIn(Trace trace) {
+    return trace.spans().stream().filter(Span::failed).count();
+  }
+
+  /** The length of the whole trace would include the wait for a later consumer. */
+  private static long longestSpan(Trace trace) {
+    return trace.spans().stream().mapToLong(Span::durationNanos).max().orElseThrow();
+  }
+}

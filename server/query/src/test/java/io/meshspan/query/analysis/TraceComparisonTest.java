@@ -1,0 +1,35 @@
+package io.meshspan.query.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.meshspan.query.analysis.TraceComparison.Operation;
+import io.meshspan.store.model.Attribute;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.TraceId;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class TraceComparisonTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          db.query.text | SELECT t1.a FROM t1 WHERE id = 17     | SELECT t1.a FROM t1 WHERE id = ?
+          db.statement  | SELECT a FROM t WHERE b = 'it' OR 1.5 | SELECT a FROM t WHERE b = ? OR ?
+          db.statement  | SELECT a FROM t WHERE b IN (1, 2,3)   | SELECT a FROM t WHERE b IN (?)
+          db.statement  | SELECT a FROM t WHERE b IN ($1, $2)   | SELECT a FROM t WHERE b IN ($?)
+          db.statement  | GET cart:abcdef01-2345-6789           | GET cart:?
+          """)
+  void statementsThatDifferOnlyInValuesAreOneOperation(String key, String text, String expected) {
+    Span span =
+        Span.builder(new TraceId(1, 1), new SpanId(1), "SELECT")
+            .attributes(List.of(Attribute.of(key, text)))
+            .build();
+
+    assertThat(Operation.of(span).statement()).isEqualTo(expected);
+  }
+}
