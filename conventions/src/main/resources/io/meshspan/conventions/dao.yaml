@@ -194,6 +194,8 @@ groups:
         requirement_level: required
       - ref: dao.proposer
         requirement_level: recommended
+      - ref: dao.id
+        requirement_level: opt_in
 
   - id: span.dao.vote_cast
     type: span
@@ -215,6 +217,8 @@ groups:
         requirement_level: recommended
       - ref: dao.vote.raw_weight
         requirement_level: opt_in
+      - ref: dao.id
+        requirement_level: opt_in
 
   - id: span.dao.quorum_check
     type: span
@@ -233,6 +237,8 @@ groups:
         requirement_level: required
       - ref: dao.quorum.reached
         requirement_level: recommended
+      - ref: dao.id
+        requirement_level: opt_in
 
   - id: span.dao.proposal_execute
     type: span

@@ -3,6 +3,8 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.SpanRef;
+import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,6 +150,38 @@ final class FamilyChecksTest {
     scene.span("a", "ledger.merkle_proof", 60).with("ledger.merkle.valid", isValid).add();
 
     assertIncidents(incidents);
+  }
+
+  @Test
+  void anInvalidProofNamesItsMakerBesideItsVerifier() {
+    Span check =
+        scene.span("a", "ledger.merkle_proof", 60).with("ledger.merkle.valid", false).add();
+    scene
+        .span("c", "ledger.merkle_proof", 60)
+        .with("ledger.merkle.valid", false)
+        .below(check)
+        .add();
+
+    assertThat(sentence()).startsWith("a and c found an invalid Merkle proof");
+  }
+
+  @Test
+  void theEvidenceHasBothSidesAlsoIfTheyShareATrace() {
+    for (int second = 0; second < END; second += 5) {
+      Span round = scene.span("a", "fl.aggregation", second).add();
+      for (String node : NODES) {
+        scene
+            .span(node, "fl.local_training", second + 1)
+            .with("fl.round", second)
+            .with("fl.global_model.hash", hash(isFaulty(node, second) ? 55 : second))
+            .below(round)
+            .add();
+      }
+    }
+
+    assertThat(scene.findings().get(0).report().evidence())
+        .extracting(SpanRef::node)
+        .startsWith("a", "c");
   }
 
   @ParameterizedTest

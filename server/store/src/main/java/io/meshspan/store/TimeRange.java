@@ -19,6 +19,11 @@ public record TimeRange(long startEpochNanos, long endEpochNanos) {
     return startEpochNanos <= other.endEpochNanos && other.startEpochNanos <= endEpochNanos;
   }
 
+  /** Moves the start back by {@code nanos}, clamped to 0. */
+  public TimeRange startingEarlier(long nanos) {
+    return new TimeRange(Math.max(0, startEpochNanos - nanos), endEpochNanos);
+  }
+
   /** Extends both ends by {@code nanos}, clamped to 0 and {@link Long#MAX_VALUE}. */
   public TimeRange widenedBy(long nanos) {
     long start = Math.max(0, startEpochNanos - nanos);

@@ -148,7 +148,7 @@ class ProtocolPagesTest {
 
     person.opens("/protocols/ledger?from=%d000000&to=%d000000".formatted(start, start + 60_000));
 
-    person.sees("Height 9 On another chain c Behind d by up to 4 blocks");
+    person.sees("Height 9 On another chain c Behind d by up to 7 blocks");
     person.hasNoComplaintFromTheBrowser();
   }
 

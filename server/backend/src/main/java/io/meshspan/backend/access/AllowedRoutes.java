@@ -84,6 +84,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
               "/api/meshspan/services",
               "/api/meshspan/silences",
               "/api/meshspan/spans",
+              "/api/meshspan/state",
               "/api/meshspan/status",
               "/api/meshspan/sums",
               "/api/meshspan/timeline",

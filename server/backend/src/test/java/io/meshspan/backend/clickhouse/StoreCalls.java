@@ -103,6 +103,8 @@ final class StoreCalls {
             "service?name=" + encoded("PostgreSQL stock"),
             "sums?name=raft.commit&by=raft.role&value=raft.commit.index&steps=15",
             "sums?name=raft.log_replicate&filter=" + encoded("{ duration > 100ms }"),
+            "state?of=links",
+            "state?of=proposals",
             "spans?limit=1000&q=" + encoded(ERRORS),
             "search?limit=30",
             "search?grouped=true&limit=10&mesh=us",

@@ -5,6 +5,7 @@ import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.MeshId;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,15 @@ public record FindingReport(
 
   public FindingReport {
     sentence = Texts.shortened(sentence, MAX_SENTENCE);
-    Map<TraceId, SpanRef> byTrace = new LinkedHashMap<>();
-    evidence.forEach(each -> byTrace.putIfAbsent(each.trace(), each));
-    evidence = byTrace.values().stream().limit(MAX_EVIDENCE).toList();
+    // One span stands for its trace, but nodes that disagree may do so within one trace.
+    Map<TraceId, String> names = new HashMap<>();
+    Map<List<?>, SpanRef> distinct = new LinkedHashMap<>();
+    for (SpanRef each : evidence) {
+      if (names.computeIfAbsent(each.trace(), any -> each.name()).equals(each.name())) {
+        distinct.putIfAbsent(List.of(each.trace(), each.node()), each);
+      }
+    }
+    evidence = distinct.values().stream().limit(MAX_EVIDENCE).toList();
     notes = List.copyOf(notes);
     Map<List<String>, Criterion> byName = new LinkedHashMap<>();
     criteria.forEach(each -> byName.put(List.of(each.node(), each.name()), each));
@@ -115,7 +122,7 @@ public record FindingReport(
 
   /** The traces of the evidence, in hex. */
   public List<String> traceIds() {
-    return evidence.stream().map(each -> each.trace().hex()).toList();
+    return evidence.stream().map(each -> each.trace().hex()).distinct().toList();
   }
 
   /** Merges this report with the previous one of the same finding. */

@@ -42,7 +42,7 @@ public final class NodeNames implements Function<Span, String> {
   private record Service(MeshId mesh, String name) {}
 
   /** The spans of a process that have the same {@code mesh.node.id}. Compared by identity. */
-  static final class Sender {
+  public static final class Sender {
     private final ProcessIdentity process;
     private final String nodeId;
     private long first = Long.MAX_VALUE;
@@ -89,7 +89,7 @@ public final class NodeNames implements Function<Span, String> {
    *
    * @param nodeId the span's own; "" for none
    */
-  Sender add(Resource resource, String nodeId, long start) {
+  public Sender add(Resource resource, String nodeId, long start) {
     Sender sender = sender(resource, nodeId);
     sender.first = Math.min(sender.first, start);
     sender.last = Math.max(sender.last, start);
@@ -148,7 +148,7 @@ public final class NodeNames implements Function<Span, String> {
     return sender(process, "").process.mesh();
   }
 
-  String name(Sender sender) {
+  public String name(Sender sender) {
     return names.computeIfAbsent(key(sender), key -> choose(key, sender.process));
   }
 

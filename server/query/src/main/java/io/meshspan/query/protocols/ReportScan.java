@@ -34,9 +34,6 @@ import java.util.function.UnaryOperator;
  * @param <C> accumulates the reports of one cluster
  */
 public final class ReportScan<C> {
-  /** The budget of spans with any name. Reports are rare among them. */
-  private static final long MAX_PASSED = 15_000_000;
-
   private static final int MAX_CLUSTERS = 20;
 
   /** Of spans and the items of their lists in a window, which is at least a minute long. */
@@ -70,7 +67,8 @@ public final class ReportScan<C> {
 
     /** Returns the end of a range that has about this many spans with these names. */
     public TimeRange newest(QueryService queries, TimeRange range, long spans) {
-      return ScanBudget.newest(queries, range, names::contains, spans, MAX_PASSED);
+      return ScanBudget.newest(
+          queries, range, names::contains, spans, ScanBudget.MAX_PASSED_FOR_REPORTS);
     }
   }
 

@@ -22,6 +22,9 @@ public final class ScanBudget {
   /** Spans of other names are in the same blocks, so rare spans are not free either. */
   public static final long MAX_PASSED = 1_000_000;
 
+  /** Reports are rare among other spans, and a view needs old ones too. */
+  public static final long MAX_PASSED_FOR_REPORTS = 15_000_000;
+
   /** The newest interval with spans is read in full if the budget covers this share of it. */
   private static final double MIN_SHARE_TO_READ_ALL = 0.25;
 

@@ -51,6 +51,15 @@ public final class SpanColumns {
     return copy::get;
   }
 
+  /** Copies the selected attributes as bounded texts. Any other is absent from the copy. */
+  public SpanFields copy(SpanFields fields) {
+    List<String> texts = keys.stream().map(fields::text).toList();
+    return key -> {
+      String text = indexes.containsKey(key) ? texts.get(indexes.get(key)) : "";
+      return text.isEmpty() ? null : new AttributeValue.StringValue(text);
+    };
+  }
+
   /** Visits spans in any order. The visitor's arguments are valid only until it returns. */
   public void read(
       QueryService queries,

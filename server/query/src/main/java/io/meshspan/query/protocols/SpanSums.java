@@ -94,11 +94,17 @@ public record SpanSums(
     long step = Math.min(length / query.steps(), Long.MAX_VALUE - 1) + 1;
     long start =
         range.startEpochNanos() - (query.steps() == 1 ? 0 : range.startEpochNanos() % step);
-    long readFrom = ScanBudget.readFrom(queries, range, query::accepts, query.spans());
+    TimeRange whole = range.startingEarlier(query.lookbackNanos());
+    long readFrom = ScanBudget.readFrom(queries, whole, query::accepts, query.spans());
     Collector collector = new Collector(query, NodeNames.of(queries, List.of()), start, step);
     SpanPredicate wanted = new SpanPredicate.OnName(query::accepts).and(query.filter());
-    TimeRange newest = new TimeRange(readFrom, range.endEpochNanos());
+    long first = Math.max(readFrom, range.startEpochNanos());
+    TimeRange newest = new TimeRange(first, range.endEpochNanos());
     queries.observe(collector.columns.projection(newest, wanted), collector);
+    if (readFrom < first && !collector.isFull) { // last, so that it displaces no cell of the range
+      TimeRange earlier = new TimeRange(readFrom, first - 1);
+      queries.observe(collector.columns.projection(earlier, wanted), collector);
+    }
     return new SpanSums(
         start, step, ScanBudget.cutAt(readFrom, range), collector.series(), collector.isFull);
   }
@@ -145,10 +151,11 @@ public record SpanSums(
       long at = span.startEpochNanos();
       String nodeId = label(fields, ProcessIdentity.NODE_ID);
       Key key = new Key(names.add(series.resource(), nodeId, at), series.name(), series.kind(), by);
+      int index = query.range().contains(at) ? (int) ((at - start) / step) : -1;
       Step cell =
           cells
               .computeIfAbsent(key, any -> new TreeMap<>())
-              .computeIfAbsent((int) ((at - start) / step), any -> newStep());
+              .computeIfAbsent(index, any -> newStep());
       cell.spans().add(span);
       if (cell.durations() != null) {
         double doublings = Math.log((double) Math.max(1, span.durationNanos())) / Math.log(2);

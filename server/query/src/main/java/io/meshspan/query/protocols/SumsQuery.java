@@ -14,6 +14,7 @@ import java.util.Set;
  * @param values numeric attributes to sum, or lists whose lengths to sum
  * @param steps about the number of cells in time; 1 for the whole range
  * @param spans about the most spans to read: the newest
+ * @param lookbackNanos the time before the range whose spans are summed in step -1
  */
 public record SumsQuery(
     TimeRange range,
@@ -22,7 +23,8 @@ public record SumsQuery(
     List<String> by,
     List<String> values,
     int steps,
-    int spans) {
+    int spans,
+    long lookbackNanos) {
   public static final int MAX_STEPS = 500;
 
   /** Keeps a query within a quarter of a second. */

@@ -78,7 +78,7 @@ final class ViewRolesTest {
     views(1, 1, "web", "a", "b", "c");
     List<String> values = List.of("mesh.members");
     SumsQuery query =
-        new SumsQuery(until(9), Set.of(), SpanPredicate.anything(), List.of(), values, 1, 100);
+        new SumsQuery(until(9), Set.of(), SpanPredicate.anything(), List.of(), values, 1, 100, 0);
 
     assertThat(SpanSums.of(stored.queries(), query).series())
         .map(series -> series.cells().get(0).values().get("mesh.members").last())

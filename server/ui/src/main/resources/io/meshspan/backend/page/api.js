@@ -6,6 +6,7 @@
 
 import {request, takeEarly, traceRequest} from './early-request.js';
 import {NO_REGISTRY, readRegistry} from './model/registry.js';
+import {warningsOf} from './model/warnings.js';
 import {offerSignIn, warn} from './parts/store-warnings.js';
 
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
@@ -13,7 +14,7 @@ import {offerSignIn, warn} from './parts/store-warnings.js';
 /**
  * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'consumers' | 'topics' | 'meshes'
  *   | 'calls' | 'service-map' | 'service' | 'findings' | 'completion' | 'node' | 'flame-graph' | 'verdict' | 'names'
- *   | 'topic' | 'senders' | 'changes'} Route
+ *   | 'topic' | 'senders' | 'changes' | 'state'} Route
  */
 
 /** Why a request failed, in words for the reader of the page. */
@@ -40,7 +41,8 @@ const queryOf = parameters => new URLSearchParams(Object.entries(parameters)
 /** @param {string} path @param {AbortSignal} [signal] @param {RequestInit} [options] @returns {Promise<any>} */
 export async function ask(path, signal, options) {
   const answer = JSON.parse(visible(await textOf(path, signal, options)) || 'null');
-  if (answer?.warnings && signal) warn(answer.warnings, signal);
+  const warnings = warningsOf(answer, path);
+  if (warnings.length > 0 && signal) warn(warnings, signal);
   return answer;
 }
 

@@ -19,16 +19,26 @@ import io.meshspan.query.replication.BrokerRoles;
 import io.meshspan.query.replication.Replication;
 import io.meshspan.query.ring.Rings;
 import io.meshspan.query.runtime.NodeDetails;
+import io.meshspan.query.state.Certificate;
+import io.meshspan.query.state.ChainTip;
+import io.meshspan.query.state.InvalidProof;
+import io.meshspan.query.state.LinkState;
+import io.meshspan.query.state.LoopPeriod;
+import io.meshspan.query.state.Proposal;
+import io.meshspan.query.state.Reports;
+import io.meshspan.query.state.TrainingRound;
 import io.meshspan.query.topics.Topics;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.query.traceql.parse.TraceQlException;
 import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TimeRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** The public routes behind the overview and the views of protocols; see docs/reference/api.md. */
 final class ProtocolApi {
@@ -38,6 +48,23 @@ final class ProtocolApi {
   private static final String NO_FILTER =
       "a filter is one { } that compares name, kind, status, duration, span.KEY or resource.KEY"
           + " with values, such as { resource.service.namespace = \"eu\" }";
+
+  private static final Map<String, BiFunction<QueryService, TimeRange, Reports.State<?>>> STATES =
+      Map.of(
+          "links",
+          LinkState::of,
+          "certificates",
+          Certificate::of,
+          "proposals",
+          Proposal::of,
+          "chain-tips",
+          ChainTip::of,
+          "invalid-proofs",
+          InvalidProof::of,
+          "rounds",
+          TrainingRound::of,
+          "loops",
+          LoopPeriod::of);
 
   static final Map<String, View> VIEWS =
       Map.ofEntries(
@@ -50,6 +77,7 @@ final class ProtocolApi {
           entry("consumers", ProtocolApi::consumers),
           entry("meshes", request -> Meshes.of(request.allMeshes(), request.range())),
           entry("spans", ProtocolApi::spans),
+          entry("state", ProtocolApi::state),
           entry("topic", ProtocolApi::topic),
           entry("topics", request -> Topics.of(request.queries(), request.range())),
           entry("completion", ProtocolApi::completion));
@@ -66,7 +94,8 @@ final class ProtocolApi {
             attributes(parameters, "by"),
             attributes(parameters, "value"),
             parameters.number("steps", 1, 1, SumsQuery.MAX_STEPS),
-            parameters.number("spans", SumsQuery.MAX_SPANS, 1, SumsQuery.MAX_SPANS));
+            parameters.number("spans", SumsQuery.MAX_SPANS, 1, SumsQuery.MAX_SPANS),
+            parameters.duration("lookback", 0));
     return SpanSums.of(request.queries(), query);
   }
 
@@ -83,6 +112,13 @@ final class ProtocolApi {
               + " are allowed");
     }
     return keys;
+  }
+
+  private static Reports.State<?> state(ViewRequest request) {
+    request.parameters().required("of");
+    String of =
+        request.parameters().choice("of", STATES.keySet().stream().sorted().toArray(String[]::new));
+    return STATES.get(of).apply(request.queries(), request.range());
   }
 
   private static Rates rates(ViewRequest request) {

@@ -76,6 +76,7 @@ final class WatchedSubject {
     // Of a span's evidence the first counts. If one span is enough, so is one in each evaluation.
     boolean isOneEnough = limits.isImmediate() && !kind.isPerNode();
     if (isUpdated && episode != null && (isOneEnough || episode.latest().span().equals(span))) {
+      addSender(report);
       return true;
     }
     boolean isNew = episode == null || !continues(episode, report, limits);
@@ -100,12 +101,16 @@ final class WatchedSubject {
     } else {
       rates.remove(node);
     }
-    if (senders.size() < MAX_NODES) {
-      senders.add(report.node().name());
-    }
+    addSender(report);
     updatedAt = report.at();
     isUpdated = true;
     return !(isNew && hasBroken);
+  }
+
+  private void addSender(SpanReport report) {
+    if (senders.size() < MAX_NODES) {
+      senders.add(report.node().name());
+    }
   }
 
   private static boolean needsRate(Limits limits) {

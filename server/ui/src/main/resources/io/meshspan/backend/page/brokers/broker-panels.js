@@ -41,7 +41,7 @@ export async function loadReplication(topic, scope, signal) {
   const answer = await api.within('replication', {topic}, scope, signal);
   return {
     clusters: loadedFrom(readClusters(answer), answer),
-    commits: {items: [], readFrom: millis(answer.commitsFromUnixNano ?? '0'), isPartial: false},
+    commits: {items: [], readFrom: millis(answer.commitsFromUnixNano ?? '0')},
   };
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 // What is read rather than seen: tables, and grids of links. Their styles are in styles.js.
-import {html} from 'lit';
+import {LitElement, html} from 'lit';
 import {localName, nodePath} from '../model/meshes.js';
 import {counted, figure} from '../model/sums.js';
 import {badge} from '../parts/stats.js';
@@ -11,6 +11,7 @@ import {GLYPHS} from './symbols.js';
 
 const MOST_ROWS = 12;
 const FIRST_ROWS = 20;
+const ROWS_PER_CLICK = 200;
 
 /** So that one cluster's table does not hide the next cluster. */
 const FEW_ROWS = 6;
@@ -46,11 +47,36 @@ export const nodeLink = ({node, mesh}) => html`<a href=${nodePath(localName(node
 const scrolling = (label, content) =>
   html`<div class="scrolling" tabindex="0" role="group" aria-label=${label}>${content}</div>`;
 
-/** @param {string} label @param {string[]} heads those that start with # have numbers @param {unknown[][]} rows */
-export function table(label, heads, rows, advice = 'Select a shorter time.', most = MOST_ROWS) {
+/** Draws into its parent's tree, which has the styles. */
+class FoldedTable extends LitElement {
+  static properties = {draw: {}, extra: {state: true}};
+
+  constructor() {
+    super();
+    /** @type {(extra: number, open: () => void) => unknown} */
+    this.draw = () => '';
+    this.extra = 0;
+  }
+
+  createRenderRoot = () => this;
+  render = () => this.draw(this.extra, () => (this.extra += ROWS_PER_CLICK));
+}
+customElements.define('folded-table', FoldedTable);
+
+/** @param {string} label @param {string[]} heads those that start with # have numbers @param {unknown[][]} rows @returns {unknown} */
+export function table(label, heads, rows, advice = '', most = MOST_ROWS) {
   if (rows.length === 0) return null;
+  /** @type {FoldedTable['draw']} */
+  const draw = (extra, open) =>
+    html`${table(label, heads, rows.slice(0, most + extra), '', Infinity)}
+    ${rows.length > most + extra
+      ? html`<p class="muted small">
+          <button @click=${open}>${counted(rows.length - most - extra, 'more row')}</button> ${advice}
+        </p>`
+      : ''}`;
+  if (rows.length > most) return html`<folded-table .draw=${draw}></folded-table>`;
   const align = (/** @type {number} */ column) => (heads[column].startsWith('#') ? 'number' : '');
-  return html`${scrolling(
+  return scrolling(
     label,
     html`<table>
       <thead>
@@ -59,7 +85,7 @@ export function table(label, heads, rows, advice = 'Select a shorter time.', mos
         </tr>
       </thead>
       <tbody>
-        ${rows.slice(0, most).map(
+        ${rows.map(
           row =>
             html`<tr>
               ${row.map((cell, column) => html`<td class=${align(column)}>${cell}</td>`)}
@@ -67,8 +93,7 @@ export function table(label, heads, rows, advice = 'Select a shorter time.', mos
         )}
       </tbody>
     </table>`,
-  )}
-  ${rows.length > most ? html`<p class="muted small">${counted(rows.length - most, 'more row')}. ${advice}</p>` : ''}`;
+  );
 }
 
 /**

@@ -1,21 +1,17 @@
 // @ts-check
 // Which replicas of a CRDT have which updates.
-import {groups, last, named} from './sums.js';
+import {groups, named} from './sums.js';
 
 /**
  * @typedef {import('./sums.js').Span} Span
  * @typedef {object} Update
  * @property {Span} origin its broadcast @property {string} key
  * @property {Array<Span & {delay: number}>} reached the merge that brought it to each replica, the first first
- * @property {string[]} missing the replicas that seem to lack it
+ * @property {string[]} missing the replicas that seem to lack it @property {number} replicas of its key
  */
 
-// Replicas report at different moments, so their last states differ whenever a key is busy.
-const STEADY_REPORTS = 3;
-const SILENCE_MILLIS = 30_000;
-
-/** @param {Span} status */
-const stateOf = status => status.attributes['crdt.state.hash'];
+/** A few rounds of gossip, and an exporter's batch. */
+const IN_FLIGHT_MILLIS = 10_000;
 
 /** @param {Span} span */
 const keyOf = ({attributes}) => String(attributes['crdt.key'] ?? attributes['crdt.type'] ?? '');
@@ -44,24 +40,22 @@ export function updatesOf(spans) {
           informed.add(span.node);
           return {...span, delay: Math.max(0, (span.at - origin.at) * 1e6)};
         });
-        return {origin, key, reached, missing: (replicas.get(key) ?? []).filter(each => !informed.has(each))};
+        const all = replicas.get(key) ?? [];
+        return {origin, key, reached, missing: all.filter(each => !informed.has(each)), replicas: all.length};
       });
     })
     .sort((a, b) => a.origin.at - b.origin.at);
 }
 
 /**
- * The keys with a replica whose state is unchanged, while another's has only been different. Each has its replicas by
- * state, the largest group first.
- * @param {Span[]} statuses
+ * The overdue updates. If most replicas lack one, they are not behind: its origin is cut off.
+ * @param {Update[]} updates @param {number} now
  */
-export const differing = statuses =>
-  [...groups(statuses, keyOf)].flatMap(([key, own]) => {
-    const replicas = [...groups(own, span => span.node).values()]
-      .filter(spans => spans.length >= STEADY_REPORTS && last(own).at - last(spans).at < SILENCE_MILLIS)
-      .map(spans => spans.slice(-STEADY_REPORTS));
-    const steady = replicas.filter(spans => groups(spans, stateOf).size === 1).map(([span]) => stateOf(span));
-    const sides = [...groups(replicas.map(last), stateOf).values()].sort((a, b) => b.length - a.length);
-    const differs = steady.some(state => replicas.some(spans => spans.every(span => stateOf(span) !== state)));
-    return differs ? [{key, sides}] : [];
-  });
+export function overdue(updates, now) {
+  const late = updates.filter(({origin, missing}) => missing.length > 0 && now - origin.at > IN_FLIGHT_MILLIS);
+  const stuck = late.filter(({missing, replicas}) => 2 * missing.length > replicas);
+  return {
+    stuck,
+    gaps: late.flatMap(update => (stuck.includes(update) ? [] : update.missing.map(node => ({node, update})))),
+  };
+}

@@ -24,6 +24,9 @@ const BUCKETS_PER_DOUBLING = 8;
 /** Enough to tell the last quarter of the time from the rest. */
 const SUMMARY_STEPS = 8;
 
+/** A state or a last value holds until the next one, so it may be older than the time range. */
+const STATE_LOOKBACK = '24h';
+
 /** Whether its value is an attribute that is no number. @param {Chart} chart @param {Registry} registry */
 export const isState = ({value}, {attributes}) => !['int', 'double'].includes(attributes.get(value)?.type ?? 'int');
 
@@ -56,7 +59,7 @@ export const chartsOf = ({charts, spans = []}, registry) =>
  * @param {Chart[]} charts @param {Registry} registry
  */
 export function sourcesOf(charts, registry) {
-  /** @type {Record<string, {name: string[], by: string[], value: string[], steps?: number}>} */
+  /** @type {Record<string, {name: string[], by: string[], value: string[], steps?: number, lookback?: string}>} */
   const sources = {};
   const names = charts.map((chart, index) => {
     const state = isState(chart, registry) ? chart.value : '';
@@ -64,9 +67,10 @@ export function sourcesOf(charts, registry) {
     const needed = [chart.value, chart.per ?? ''].filter(key => key && key !== state && !OF_EVERY_SPAN.includes(key));
     if (chart.statistic in PERCENTILES) needed.push('duration');
     const steps = chart.figure || chart.table ? {steps: SUMMARY_STEPS} : {};
-    const shared = [chart.span, steps.steps, ...by].join();
+    const earlier = state || chart.statistic === 'last' ? {lookback: STATE_LOOKBACK} : {};
+    const shared = [chart.span, steps.steps, ...Object.keys(earlier), ...by].join();
     const name = sources[shared]?.value.length + needed.length > MOST_ATTRIBUTES ? `${shared},${index}` : shared;
-    (sources[name] ??= {name: [chart.span], by, value: [], ...steps}).value.push(...needed);
+    (sources[name] ??= {name: [chart.span], by, value: [], ...steps, ...earlier}).value.push(...needed);
     return name;
   });
   return {sources, names};

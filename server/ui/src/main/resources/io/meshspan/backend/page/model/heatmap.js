@@ -37,7 +37,6 @@ export function readHeatmap(answer) {
     spanCount: Number(answer.spanCount),
     errorCount: Number(answer.errorCount),
     estimatedUpTo: Number(answer.estimatedUpToNano ?? 0),
-    isPartial: Boolean(answer.partial),
   };
 }
 

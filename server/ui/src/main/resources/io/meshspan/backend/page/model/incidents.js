@@ -116,8 +116,9 @@ export const isHint = ({confidence}) => confidence === 'possible';
 /** The page of an incident. @param {number | string} id */
 export const incidentPath = id => pathTo(`/incident/${id}`);
 
-/** Without the mesh after each name, which is shown once beside it. @param {Finding & IncidentFields} cause */
-export const titleOf = ({incidentTitle, mesh}) => incidentTitle.replaceAll(`@${mesh}`, '');
+/** Without the mesh after each name, which is shown once beside it, and with UUIDs cut. @param {Finding & IncidentFields} cause */
+export const titleOf = ({incidentTitle, mesh}) =>
+  incidentTitle.replaceAll(`@${mesh}`, '').replace(/\b([\da-f]{8})(-[\da-f]{4}){3}-[\da-f]{12}\b/gi, '$1…');
 
 /** The time of a whole incident, in the form of a finding's. @param {Finding & IncidentFields} cause */
 export const lastedOf = ({incidentSince, incidentUntil, incidentNoDataSince, incidentAcceptedBy}) => ({

@@ -20,6 +20,8 @@ import {tracePath} from './route.js';
  * @property {string} href
  * @property {number} at @property {number} nanos @property {string} error
  * @property {Record<string, any>} attributes @property {Array<{name: string, attributes: Record<string, any>}>} events
+ * @typedef {{node: string, mesh: string, at: number, until?: number, href: string} & Record<string, any>} State
+ *   an item of the route `state`; see docs/reference/api.md
  */
 
 /** @param {string | bigint} nanos */
@@ -52,6 +54,15 @@ export function readSums(answer) {
     )
     .sort((a, b) => a.at - b.at);
 }
+
+/** @param {any} answer of /api/meshspan/state @returns {State[]} */
+export const readStates = answer =>
+  answer.items.map((/** @type {any} */ item) => ({
+    ...item,
+    at: millis(item.startUnixNano),
+    until: item.untilUnixNano && millis(item.untilUnixNano),
+    href: tracePath(item.traceId),
+  }));
 
 /** @param {{type: string, value: any}} typed @returns {any} */
 function plain({type, value}) {

@@ -7,7 +7,6 @@ import {drawable, isFailing, latencyText, scopeOf, shareText} from '../model/ser
 import {byName, figure} from '../model/sums.js';
 import {isFixed} from '../model/time-range.js';
 import {loadMarkedMap} from '../services/marked-map.js';
-import {incomplete} from '../services/parts.js';
 import {storedScope} from '../services/requests.js';
 import '../services/service-map.js';
 
@@ -50,7 +49,6 @@ export async function loadServices(state, members, signal) {
           errors and p95 of the time range</span
         >
       </h2>
-      ${incomplete(answer)}
       <service-map
         .graph=${drawn}
         .marks=${marks}

@@ -44,10 +44,11 @@ export function incidentRows(all, {most = MOST_ROWS, mostHints = MOST_HINTS} = {
 /** @param {Incident} incident */
 function row(incident) {
   const {cause} = incident;
+  const mesh = titleOf(cause).endsWith(`: ${cause.mesh}`) ? '' : namedMesh(cause);
   return html`<li>
     <a href=${incidentPath(cause.incident)} title=${cause.rootCause}>
       ${incidentBadge(incident)}
-      <span class="what"><bdi>${titleOf(cause)}</bdi> <bdi class="muted">${namedMesh(cause)}</bdi></span>
+      <span class="what"><bdi>${titleOf(cause)}</bdi> <bdi class="muted">${mesh}</bdi></span>
       <span class="muted small">${factsOf(incident).join(' · ')}</span>
     </a>
   </li>`;

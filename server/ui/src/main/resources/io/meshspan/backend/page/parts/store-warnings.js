@@ -2,7 +2,7 @@
 import {LitElement, html, css} from 'lit';
 import {base} from './base.js';
 
-/** @typedef {{kind: 'partial' | 'sampled', message: string}} Warning */
+/** @typedef {import('../model/warnings.js').Warning} Warning */
 /** @typedef {{title: string, url: string | null} | null} Refusal without a URL, its link reloads the page */
 
 const TITLES = {partial: 'Incomplete data.', sampled: 'Estimates.'};
@@ -31,7 +31,7 @@ export function offerSignIn(latest) {
   window.dispatchEvent(new Event(CHANGED));
 }
 
-/** Says above every view that its data lacks a shard, is sampled, or is refused. */
+/** Says above every view that its data is incomplete, is sampled, or is refused. */
 class StoreWarnings extends LitElement {
   static styles = [
     base,

@@ -3,7 +3,9 @@ import {curves} from '../charts/curves.js';
 import {narrowed, timeOfDay} from '../charts/frame.js';
 import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
-import {differing, updatesOf} from '../model/convergence.js';
+import {overdue, updatesOf} from '../model/convergence.js';
+import {incidentPath} from '../model/incidents.js';
+import {isOpenAt} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {counted, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
@@ -16,46 +18,60 @@ import {culprits, endOf, keyFigures, listed} from './key-figures.js';
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
+const UPDATES = {q: '{ name = "crdt.broadcast" || name = "crdt.merge" }', limit: 600};
+
 export const sources = {
-  spans: {q: '{ name = "crdt.broadcast" || name = "crdt.merge" }', limit: 600},
-  statuses: {q: '{ name = "crdt.status" }', limit: 300},
+  spans: UPDATES,
+  recent: {...UPDATES, lookbackMillis: 900_000},
+  statuses: {name: ['crdt.status'], steps: 1, lookback: '15m'},
   merges: {name: ['crdt.merge'], by: ['crdt.merge.conflict']},
 };
 
-/** A few rounds of gossip, and an exporter's batch. */
-const IN_FLIGHT_MILLIS = 10_000;
+/** The diagnosis compares the replicas' states. */
+const DISPUTES = ['stale-crdt', 'diverged-crdt'];
+
+/** @param {import('../charts/frame.js').Frame} frame */
+const disputesIn = frame => frame.findings.filter(({kind}) => DISPUTES.includes(kind));
+
+/** @param {import('../model/incidents.js').Finding} finding */
+const keyOf = ({about}) => about.find(({type}) => type === 'group')?.names[0] ?? 'unnamed';
 
 /** @param {Update} update */
 const hrefOf = ({origin}) => pathTo(`/trace/${origin.trace}`, {view: 'nodes'});
 
-/** @param {{spans: Span[], statuses: Span[], merges: Cell[]}} data @returns {Panel[]} */
-export function panels({spans, statuses, merges}) {
+/** @param {{spans: Span[], recent: Span[], statuses: Cell[], merges: Cell[]}} data @returns {Panel[]} */
+export function panels({spans, recent, statuses, merges}) {
   const updates = updatesOf(spans);
   const complete = updates.filter(({reached, missing}) => reached.length > 0 && missing.length === 0);
   const delays = complete.map(({reached}) => last(reached).delay).sort((a, b) => a - b);
-  const active = new Set(spans.map(span => span.node));
+  const active = new Set(recent.map(span => span.node));
   const quiet = merges.flatMap(cell => (active.has(cell.node) ? [] : cell.node));
-  const disputes = differing(statuses);
-  const overdue = (/** @type {import('../charts/frame.js').Frame} */ frame) =>
-    updates.filter(({origin, missing}) => missing.length > 0 && endOf(frame) - origin.at > IN_FLIGHT_MILLIS);
+  const lagIn = (/** @type {import('../charts/frame.js').Frame} */ frame) => overdue(updatesOf(recent), endOf(frame));
   return [
-    keyFigures('spans', statuses, frame => {
-      const late = overdue(frame);
+    keyFigures('recent', statuses, frame => {
+      const {gaps, stuck} = lagIn(frame);
+      const keys = disputesIn(frame)
+        .filter(each => isOpenAt(each, endOf(frame)))
+        .map(keyOf);
       return [
-        updates.length > 0 &&
+        recent.some(span => span.name === 'crdt.broadcast') &&
           culprits(
             'Replicas behind',
-            late.flatMap(update => update.missing),
+            gaps.map(gap => gap.node),
             'warn',
-            late[0] && `since ${timeOfDay(late[0].origin.at)}`,
+            gaps[0] && `since ${timeOfDay(gaps[0].update.origin.at)}`,
+          ),
+        stuck.length > 0 &&
+          culprits(
+            'Updates stuck on',
+            stuck.map(update => update.origin.node),
+            'warn',
           ),
         quiet.length > 0 && culprits('No recent merge', quiet, 'warn'),
-        statuses.length > 0 &&
-          culprits(
-            'Keys with different states',
-            disputes.map(each => each.key || 'unnamed'),
-            'warn',
-          ),
+        statuses.length + keys.length > 0 && {
+          ...culprits('Keys with different states', keys, 'warn'),
+          value: listed(keys) || 'no incident',
+        },
         updates.length > 0 && {
           label: 'Updates that reached all',
           value: `${complete.length} of ${updates.length}`,
@@ -65,10 +81,10 @@ export function panels({spans, statuses, merges}) {
     }),
     {
       title: 'Replicas behind',
-      source: 'spans',
+      source: 'recent',
       isSummary: true,
       draw(frame, title) {
-        const gaps = overdue(frame).flatMap(update => update.missing.map(node => ({node, update})));
+        const {gaps} = lagIn(frame);
         return table(
           title,
           ['Replica', 'Since', 'Missing updates', 'From', 'Keys'],
@@ -85,21 +101,18 @@ export function panels({spans, statuses, merges}) {
     {
       title: 'Keys with different states',
       source: 'statuses',
-      shows: ['stale-crdt', 'diverged-crdt'],
+      shows: DISPUTES,
       isSummary: true,
-      draw: (_, title) =>
+      draw: (frame, title) =>
         table(
           title,
-          ['Time', 'Key', 'Replicas', 'State', 'Version'],
-          disputes.flatMap(({key, sides}) =>
-            sides.map(side => [
-              when(side[0]),
-              key,
-              listed(side.map(span => span.node)),
-              side[0].attributes['crdt.state.hash'],
-              side[0].attributes['crdt.version'],
-            ]),
-          ),
+          ['Since', 'Until', 'Key', 'States'],
+          disputesIn(frame).map(each => [
+            when({at: Date.parse(each.since), href: incidentPath(each.incident)}),
+            each.until ? timeOfDay(Date.parse(each.until)) : toned('warning', 'open'),
+            keyOf(each),
+            each.sentence,
+          ]),
         ),
     },
     {

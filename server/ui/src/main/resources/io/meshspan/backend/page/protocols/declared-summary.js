@@ -4,7 +4,7 @@ import {html} from 'lit';
 import {clipped, table} from '../charts/tables.js';
 import {cellsOf, combined, isState, labelOf} from '../model/declared-charts.js';
 import {unitText} from '../model/registry.js';
-import {byteSize, figure, groups, last, sum} from '../model/sums.js';
+import {byName, byteSize, figure, groups, last, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {keyFigures} from './key-figures.js';
 
@@ -48,7 +48,8 @@ export function summaryPanels(entries, data, registry) {
       keyFigures(source, [], frame =>
         figures.map(each => {
           const {text, change} = summaryOf(each, cellsIn(each), frame, registry);
-          return cellsIn(each).length > 0 && {label: each.title, value: text, note: change};
+          const note = cellsIn(each).length > 0 ? change : `no ${each.span} spans`;
+          return figures.some(one => cellsIn(one).length > 0) && {label: each.title, value: text, note};
         }),
       ),
     ),
@@ -65,7 +66,7 @@ export function summaryPanels(entries, data, registry) {
 }
 
 /**
- * The rows with the newest spans come first.
+ * The rows with the newest spans are shown, in the order of their names.
  * @param {string} label @param {Entry[]} columns @param {Cell[][]} cells of each column
  * @param {import('../charts/frame.js').Frame} frame @param {Registry} registry
  */
@@ -73,21 +74,26 @@ function tableOf(label, columns, cells, frame, registry) {
   const [{by}] = columns;
   const keyOf = (/** @type {Cell} */ cell) => JSON.stringify(by.map(key => labelOf(cell, key)));
   const byRow = cells.map(own => groups(own, keyOf));
-  const rows = groups(
-    cells.flat().sort((a, b) => b.to - a.to || keyOf(a).localeCompare(keyOf(b), 'en', {numeric: true})),
-    keyOf,
+  const newestFirst = [
+    ...groups(
+      cells.flat().sort((a, b) => b.at - a.at),
+      keyOf,
+    ),
+  ];
+  const rows = [newestFirst.slice(0, MOST_ROWS), newestFirst.slice(MOST_ROWS)].flatMap(some =>
+    some.sort(([a], [b]) => byName(a, b)),
   );
   return table(
     label,
     [...by.map(headOf), ...columns.map(each => (isState(each, registry) ? '' : '#') + each.title)],
-    [...rows].map(([key, [newest]]) => [
+    rows.map(([key, [newest]]) => [
       ...by.map((name, index) => clipped(labelOf(newest, name), index === 0 ? newest.href : undefined)),
       ...columns.map((each, index) => {
         const {text, change} = summaryOf(each, byRow[index].get(key) ?? [], frame, registry);
         return html`${text} ${change && html`<span class="muted small">${change}</span>`}`;
       }),
     ]),
-    'Select a shorter time, or filter.',
+    '',
     MOST_ROWS,
   );
 }

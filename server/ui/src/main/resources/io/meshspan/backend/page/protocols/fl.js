@@ -8,10 +8,12 @@ import {culprits, keyFigures} from './key-figures.js';
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
  * @typedef {import('../model/sums.js').Span} Span
+ * @typedef {import('../model/sums.js').State} State
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
 export const sources = {
+  results: {state: 'rounds'},
   rounds: {
     q: '{ name = "fl.aggregation" || name = "fl.local_training" || (name = "fl.model_upload" && kind != server) }',
     limit: 300,
@@ -25,8 +27,8 @@ const MOST_ROUNDS = 14;
 const SLOW_FACTOR = 3;
 const MIN_DELAY_NANOS = 0.5e9;
 
-/** @param {{rounds: Span[], sums: Cell[]}} data @returns {Panel[]} */
-export function panels({rounds, sums}) {
+/** @param {{results: State[], rounds: Span[], sums: Cell[]}} data @returns {Panel[]} */
+export function panels({results, rounds, sums}) {
   const byRound = groups(rounds, span => String(span.attributes['fl.round']));
   const clients = [
     ...new Set(rounds.flatMap(span => (span.name === 'fl.aggregation' ? missing(span) : clientOf(span)))),
@@ -38,16 +40,23 @@ export function panels({rounds, sums}) {
       value: cell.values[key]?.last,
       detail: `Round ${figure(cell.values['fl.round']?.last)}`,
     }));
-  const [lastRound, ofLastRound] = [...byRound].findLast(([, own]) => named(own, 'fl.aggregation')[0]) ?? [];
+  const result = results.find(each => each.aggregated);
+  /** @param {string} client @param {string} round */
+  const partOf = (client, round) =>
+    part(client, byRound.get(round) ?? [], results.find(each => `${each.round}` === round)?.outvoted ?? []);
   return [
-    keyFigures('rounds', rounds, () => [
-      ofLastRound && {label: 'Last round', value: lastRound},
-      progress('Accuracy', ofModel('fl.accuracy')),
-      progress('Loss', ofModel('fl.loss')),
-      ofLastRound &&
+    keyFigures('results', results, () => [
+      result && {label: 'Last round', value: result.round},
+      progress('Accuracy', 'accuracy', results),
+      progress('Loss', 'loss', results),
+      result &&
+        (byRound.has(`${result.round}`) || result.outvoted.length > 0) &&
         culprits(
           'Clients with problems',
-          clients.filter(client => (part(client, ofLastRound)?.tone ?? 'usual') !== 'usual'),
+          [
+            ...result.outvoted,
+            ...clients.filter(client => (partOf(client, `${result.round}`)?.tone ?? 'usual') !== 'usual'),
+          ],
           'warn',
         ),
     ]),
@@ -55,10 +64,7 @@ export function panels({rounds, sums}) {
       title: 'Clients by round',
       shows: ['stale-model'],
       source: 'rounds',
-      draw: () =>
-        grid('client \\ round', clients, [...byRound.keys()].slice(-MOST_ROUNDS), (client, round) =>
-          part(client, byRound.get(round) ?? []),
-        ),
+      draw: () => grid('client \\ round', clients, [...byRound.keys()].slice(-MOST_ROUNDS), partOf),
     },
     {
       title: 'Training time',
@@ -81,11 +87,14 @@ export function panels({rounds, sums}) {
   ];
 }
 
-/** @param {string} label @param {Array<{value?: number, detail: string}>} points */
-function progress(label, points) {
-  const known = points.filter(point => point.value !== undefined);
-  const note = known.length > 1 && `from ${figure(known[0].value)} in ${known[0].detail.toLowerCase()}`;
-  return known.length > 0 && {label, value: figure(last(known).value), note};
+/** @param {string} label @param {string} key @param {State[]} results the highest round first */
+function progress(label, key, results) {
+  const known = results.filter(each => key in each);
+  const notes = [
+    known[0] !== results.find(each => each.aggregated) && `in round ${known[0]?.round}`,
+    known.length > 1 && `from ${figure(last(known)[key])} in round ${last(known).round}`,
+  ];
+  return known.length > 0 && {label, value: figure(known[0][key]), note: notes.filter(Boolean).join(', ')};
 }
 
 /** @param {Span} span */
@@ -94,8 +103,8 @@ const clientOf = span => String(span.attributes['fl.client.id'] ?? span.node);
 /** @param {Span} aggregation @returns {string[]} */
 const missing = aggregation => [aggregation.attributes['fl.missing.ids'] ?? []].flat().map(String);
 
-/** @param {string} client @param {Span[]} spans of a round @returns {ReturnType<Parameters<typeof grid>[3]>} */
-function part(client, spans) {
+/** @param {string} client @param {Span[]} spans of a round @param {string[]} outvoted @returns {ReturnType<Parameters<typeof grid>[3]>} */
+function part(client, spans, outvoted) {
   const [aggregation] = named(spans, 'fl.aggregation');
   const [training, upload] = ['fl.local_training', 'fl.model_upload'].map(name =>
     named(spans, name).findLast(span => clientOf(span) === client),
@@ -107,10 +116,7 @@ function part(client, spans) {
   if (training && (isMissed || upload?.error)) return {tone: 'warning', text: 'late', detail, href: training.href};
   if (isMissed) return {tone: 'failure', text: 'missing', href: aggregation.href};
   const peers = named(spans, 'fl.local_training').filter(span => span !== training);
-  const hash = training?.attributes['fl.global_model.hash'];
-  const hashes = peers.flatMap(span => span.attributes['fl.global_model.hash'] ?? []);
-  if (training && hash && 2 * hashes.filter(other => other === hash).length < hashes.length)
-    return {tone: 'failure', text: 'other model', detail, href: training.href};
+  if (training && outvoted.includes(client)) return {tone: 'failure', text: 'other model', detail, href: training.href};
   const usual = peers.map(span => span.nanos).sort((a, b) => a - b)[peers.length >> 1];
   if (training && training.nanos > Math.max(SLOW_FACTOR * usual, usual + MIN_DELAY_NANOS))
     return {tone: 'warning', text: 'slow', detail, href: training.href};

@@ -31,7 +31,12 @@ export const keyFigures = (source, evidence, figuresOf) => ({
     return (
       figures.length > 0 &&
       html`${stats(figures)}
-      ${isStale ? html`<p class="muted small">As of the last span, at ${timeOfDay(newest)}</p>` : ''}`
+      ${isStale ? html`<p class="muted small">As of the last span, at ${timeOfDay(newest)}</p>` : ''}
+      ${frame.readFrom > 0 && frame.readFrom <= frame.from
+        ? html`<p class="muted small">
+            Reports before ${timeOfDay(frame.readFrom)} were not read: there are too many.
+          </p>`
+        : ''}`
     );
   },
 });

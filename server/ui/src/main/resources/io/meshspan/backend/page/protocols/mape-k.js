@@ -3,20 +3,22 @@ import {html} from 'lit';
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
-import {counted, groups, last} from '../model/sums.js';
+import {counted, groups} from '../model/sums.js';
 import {duration} from '../model/time.js';
-import {culprits, keyFigures, latestBy} from './key-figures.js';
+import {culprits, keyFigures} from './key-figures.js';
 import * as controllers from './reconciliations.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
  * @typedef {import('../model/sums.js').Span} Span
+ * @typedef {import('../model/sums.js').State} State
  * @typedef {import('../charts/lanes.js').Tone} Tone
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
 export const sources = {
   ...controllers.sources,
+  periods: {state: 'loops'},
   cycles: {name: ['mape_k.cycle'], by: ['mape_k.cycle.outcome'], steps: 400},
   phases: {
     q: '{ span.mape_k.cycle.outcome = "failed" || span.mape_k.anomalies.count > 0 || span.mape_k.actions.executed > 0 || span.mape_k.actions.failed > 0 }',
@@ -33,9 +35,9 @@ const MOST_EPISODES = 6;
 /** @param {Cell} cell */
 const outcomeOf = cell => cell.by['mape_k.cycle.outcome'] ?? (cell.errors > 0 ? 'failed' : 'healthy');
 
-/** @param {{cycles: Cell[], phases: Span[]} & controllers.Data} data @returns {Panel[]} */
-export const panels = ({cycles, phases, ...ofControllers}) => [
-  keyFigures('cycles', cycles, () => figures(cycles)),
+/** @param {{periods: State[], cycles: Cell[], phases: Span[]} & controllers.Data} data @returns {Panel[]} */
+export const panels = ({periods, cycles, phases, ...ofControllers}) => [
+  keyFigures('periods', cycles, () => figures(periods)),
   {
     title: 'Anomalies and actions',
     source: 'phases',
@@ -45,11 +47,9 @@ export const panels = ({cycles, phases, ...ofControllers}) => [
       table(
         title,
         ['Since', 'Node', 'Anomalies', 'Actions', 'Result'],
-        [...groups(phases, span => `${span.node} ${healthyAfter(span, cycles)?.at}`).values()]
-          .reverse()
-          .map(spans => episode(spans, cycles)),
-        undefined,
-        MOST_EPISODES,
+        episodes(periods, phases),
+        '',
+        Math.max(MOST_EPISODES, periods.filter(isUnwell).length),
       ),
   },
   {
@@ -70,8 +70,8 @@ export const panels = ({cycles, phases, ...ofControllers}) => [
   },
   {
     title: 'Time to recover',
-    source: 'cycles',
-    draw: (frame, title) => curves(title, healings(cycles), frame, {format: duration, asColumns: true}),
+    source: 'periods',
+    draw: (frame, title) => curves(title, healings(periods), frame, {format: duration, asColumns: true}),
   },
   {
     title: 'Cycle duration',
@@ -87,29 +87,35 @@ export const panels = ({cycles, phases, ...ofControllers}) => [
   ...controllers.panels(ofControllers),
 ];
 
-/** @param {Cell[]} cycles @returns {Array<import('../parts/stats.js').Stat | false>} */
-function figures(cycles) {
-  const times = healings(cycles).map(each => each.value);
-  const unwell = latestBy(cycles, cell => cell.node).filter(cell => outcomeOf(cell) !== 'healthy');
+/** @param {State} period */
+const isUnwell = ({healthy, until}) => !healthy && !until;
+
+/** @param {State[]} periods @returns {Array<import('../parts/stats.js').Stat | false>} */
+function figures(periods) {
+  const times = healings(periods).map(each => each.value);
   return [
-    cycles.length > 0 &&
+    periods.length > 0 &&
       culprits(
         'Not healthy',
-        unwell.map(cell => cell.node),
+        periods.filter(isUnwell).map(each => each.node),
         'warn',
       ),
-    cycles.length > 0 && {label: 'Recoveries', value: times.length},
+    periods.length > 0 && {label: 'Recoveries', value: times.length},
     times.length > 0 && {label: 'Longest time to recover', value: duration(Math.max(...times))},
   ];
 }
 
-/** @param {Span} span @param {Cell[]} cycles */
-const healthyAfter = ({node, at}, cycles) =>
-  cycles.find(cell => cell.node === node && cell.at > at && outcomeOf(cell) === 'healthy');
+/** A row for each period with trouble, the current ones first. @param {State[]} periods @param {Span[]} phases */
+const episodes = (periods, phases) =>
+  periods.flatMap(period => {
+    const spans = phases.filter(
+      ({node, at}) => node === period.node && at >= period.at && at < (period.until ?? Infinity),
+    );
+    return period.healthy && spans.length === 0 ? [] : [episode(period, spans)];
+  });
 
-/** A row for a node's cycles between two healthy ones. @param {Span[]} spans @param {Cell[]} cycles */
-function episode(spans, cycles) {
-  const [first] = spans;
+/** @param {State} period @param {Span[]} spans */
+function episode(period, spans) {
   /** @param {string} name @param {(attributes: Record<string, any>) => [Tone, string]} lineOf */
   const lines = (name, lineOf) =>
     [
@@ -129,32 +135,24 @@ function episode(spans, cycles) {
   ]);
   const failure = spans.find(span => span.attributes['mape_k.cycle.outcome'] === 'failed');
   if (failure) actions.push(html`${toned('failure', `Cycle failed${failure.error ? `: ${failure.error}` : ''}`)}`);
-  const healthy = healthyAfter(last(spans), cycles);
   return [
-    when(first),
-    nodeLink(first),
+    when(period.healthy ? spans[0] : period),
+    nodeLink(period),
     lines('mape_k.anomaly', each => [
       'usual',
       `${each['mape_k.anomaly.kind']} ${each['mape_k.anomaly.subject'] ?? ''}`,
     ]),
-    actions.length > 0 ? actions : 'none',
-    healthy
-      ? `healthy after ${duration((healthy.at - first.at) * 1e6)}`
-      : toned('warning', `not healthy after ${counted(groups(spans, span => span.trace).size, 'cycle')}`),
+    actions.length > 0 ? actions : spans.length > 0 ? 'none' : '',
+    period.healthy
+      ? 'healthy'
+      : period.until
+        ? `healthy after ${duration((period.until - period.at) * 1e6)}`
+        : toned('warning', `not healthy after ${counted(period.cycles, 'cycle')}`),
   ];
 }
 
-/** From the first cycle that is not healthy to the next that is. @param {Cell[]} cycles */
-function healings(cycles) {
-  /** @type {Map<string, Cell>} */
-  const unhealthy = new Map();
-  return cycles.flatMap(cell => {
-    const first = unhealthy.get(cell.node);
-    if (outcomeOf(cell) !== 'healthy') {
-      unhealthy.set(cell.node, first ?? cell);
-      return [];
-    }
-    unhealthy.delete(cell.node);
-    return first ? [{...first, series: cell.node, value: (cell.at - first.at) * 1e6}] : [];
-  });
-}
+/** From the first cycle that is not healthy to the next that is. @param {State[]} periods */
+const healings = periods =>
+  periods.flatMap(({healthy, node, at, until, href}) =>
+    healthy || !until ? [] : {series: node, at, href, value: (until - at) * 1e6},
+  );

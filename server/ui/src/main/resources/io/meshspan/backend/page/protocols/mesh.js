@@ -4,7 +4,7 @@ import {lanes} from '../charts/lanes.js';
 import {meshMap, withState} from '../charts/mesh-map.js';
 import {grid, nodeLink, table, toned, when} from '../charts/tables.js';
 import {isOpenAt, linkName} from '../model/protocols.js';
-import {byName, counted, figure, groups, sum} from '../model/sums.js';
+import {byName, counted, figure, groups, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {culprits, keyFigures} from './key-figures.js';
 import {leaderPanels, sideOf} from './leader-lanes.js';
@@ -12,6 +12,7 @@ import {leaderPanels, sideOf} from './leader-lanes.js';
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
  * @typedef {import('../model/sums.js').Span} Span
+ * @typedef {import('../model/sums.js').State} State
  * @typedef {import('../charts/lanes.js').Item} Item
  * @typedef {import('../charts/lanes.js').Tone} Tone
  * @typedef {import('./panel-page.js').Panel} Panel
@@ -21,7 +22,7 @@ export const parameters = {route: ''};
 
 export const sources = {
   messages: {name: ['mesh.message_forward'], by: ['mesh.next_hop.id', 'mesh.previous_hop.id']},
-  changes: {q: '{ name = "mesh.link_change" }', limit: 300},
+  changes: {state: 'links'},
   processes: {q: '{ name = "mesh.node_start" || name = "mesh.node_stop" }', limit: 100},
   routes: {
     name: ['mesh.routing'],
@@ -44,19 +45,19 @@ export const sources = {
 const TONES = {down: 'failure', lossy: 'warning', slow: 'warning'};
 
 /**
- * @param {Record<'messages' | 'routes' | 'statuses' | 'views', Cell[]> & Record<'changes' | 'processes' | 'failures' | 'pauses', Span[]>} data
+ * @param {Record<'messages' | 'routes' | 'statuses' | 'views', Cell[]> & Record<'processes' | 'failures' | 'pauses', Span[]> & {changes: State[]}} data
  * @param {import('./panel-page.js').Selection<typeof parameters>} selection @returns {Panel[]}
  */
 export function panels({messages, changes, processes, routes, failures, statuses, views, pauses}, {route, pathWith}) {
   const sent = messages.filter(cell => cell.by['mesh.next_hop.id']);
-  const reports = changes.filter(span => span.attributes['mesh.peer.id']);
+  const current = changes.filter(link => !link.until);
   const links = [
     ...sent.map(cell => [cell.node, cell.by['mesh.next_hop.id']]),
-    ...reports.filter(span => sent.length > 0 || isInUse(reports, span)).map(ends),
+    ...current.filter(link => sent.length > 0 || link.state !== 'unused').map(ends),
   ];
-  const names = [...new Set([...links.flat(), ...reports.flatMap(ends)])].sort(byName);
-  const linksThatAre = (/** @type {string} */ state, /** @type {number} */ at) =>
-    states(reports, TONES, processes, at).flatMap(item => (item.to === at && item.state === state ? item.lane : []));
+  const names = [...new Set([...links.flat(), ...changes.flatMap(ends)])].sort(byName);
+  const linksThatAre = (/** @type {string} */ state) =>
+    current.flatMap(link => (link.state === state ? linkName(link.node, link.peer) : []));
   /** @type {Panel} */
   const map = {
     title: sent.length > 0 ? 'Messages delivered, and round-trip time' : 'Link states, by reporting node',
@@ -67,7 +68,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
       return (
         names.length > 0 &&
         html`<div class="halves">
-          ${grid('from \\ to', names, names, sent.length > 0 ? traffic(messages, reports) : lastStates(reports))}
+          ${grid('from \\ to', names, names, sent.length > 0 ? traffic(messages, current) : lastStates(current))}
           ${meshMap(
             withState(
               names.map(name => ({name})),
@@ -76,19 +77,20 @@ export function panels({messages, changes, processes, routes, failures, statuses
             links,
             open,
             hopsOf(route),
-            linksThatAre('down', frame.to),
+            linksThatAre('down'),
           )}
         </div>`
       );
     },
   };
   return [
-    keyFigures('changes', [...messages, ...changes, ...statuses, ...views], ({to}) => {
-      const total = sum(sent, cell => cell.count);
+    keyFigures('changes', [...messages, ...changes, ...statuses, ...views], () => {
+      // An attempt without a route has no next hop.
+      const total = sum(messages, cell => (cell.by['mesh.next_hop.id'] ? cell.count : cell.errors));
       const failed = sum(messages, cell => cell.errors);
       return [
-        ...(links.length + reports.length > 0 ? Object.keys(TONES) : []).map(state =>
-          culprits(`Links ${state}`, linksThatAre(state, to), state === 'down' ? 'bad' : 'warn'),
+        ...(links.length + changes.length > 0 ? Object.keys(TONES) : []).map(state =>
+          culprits(`Links ${state}`, linksThatAre(state), state === 'down' ? 'bad' : 'warn'),
         ),
         total > 0 && {label: 'Failed hops', value: `${figure(failed)} of ${figure(total)}`, tone: failed ? 'warn' : ''},
       ];
@@ -130,9 +132,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
                   state: 'traffic',
                 }),
             ),
-            ...(sent.length > 0
-              ? states(reports, TONES, [], frame.to)
-              : states(withoutRepeats(reports, processes), {...TONES, up: 'usual'}, processes, frame.to)),
+            ...states(changes, sent.length > 0 ? TONES : {...TONES, up: 'usual'}, frame.to),
           ],
           frame,
         ),
@@ -184,8 +184,8 @@ export function panels({messages, changes, processes, routes, failures, statuses
   ];
 }
 
-/** @param {Span} report of a link */
-const ends = report => [report.node, String(report.attributes['mesh.peer.id'])];
+/** @param {State} link */
+const ends = ({node, peer}) => [node, peer];
 
 /** @param {string} path a list as text */
 const hopsOf = path => path.split(/[[\]",\s]+/).filter(Boolean);
@@ -251,97 +251,60 @@ function pause({node, at, nanos, href, attributes}) {
   };
 }
 
-/** @param {Span[]} reports @param {string} from @param {string} to */
-const lastReport = (reports, from, to) =>
-  reports.findLast(span => span.node === from && span.attributes['mesh.peer.id'] === to);
+/** @param {State[]} links @param {string} from @param {string} to */
+const linkOf = (links, from, to) => links.find(({node, peer}) => node === from && peer === to);
 
-/** Whether a report is the last of its end, and that end still tries the link. @param {Span[]} reports @param {Span} span */
-const isInUse = (reports, span) =>
-  span.attributes['mesh.link.state'] !== 'unused' &&
-  lastReport(reports, span.node, span.attributes['mesh.peer.id']) === span;
-
-/** @param {Span[]} reports @returns {Parameters<typeof grid>[3]} */
-const lastStates = reports => (from, to) => {
-  const report = lastReport(reports, from, to);
-  const state = String(report?.attributes['mesh.link.state']);
+/** @param {State[]} links @returns {Parameters<typeof grid>[3]} */
+const lastStates = links => (from, to) => {
+  const link = linkOf(links, from, to);
   return (
-    report && {
-      tone: Object.hasOwn(TONES, state) ? TONES[state] : 'usual',
-      text: state === 'unused' ? 'not in use' : state,
-      detail: report.attributes['mesh.link.reason'],
-      href: report.href,
+    link && {
+      tone: Object.hasOwn(TONES, link.state) ? TONES[link.state] : 'usual',
+      text: link.state === 'unused' ? 'not in use' : link.state,
+      detail: link.reason,
+      href: link.href,
     }
   );
 };
 
-/** Servers repeat that a link is down. @param {Span[]} reports @param {Span[]} processes */
-const withoutRepeats = (reports, processes) =>
-  reports.filter(({node, at, attributes}, index) => {
-    const before = lastReport(reports.slice(0, index), node, attributes['mesh.peer.id']);
-    return (
-      !before ||
-      before.attributes['mesh.link.state'] !== attributes['mesh.link.state'] ||
-      processes.some(span => span.node === node && span.at > before.at && span.at <= at)
-    );
-  });
+/** @param {State[]} links @param {Record<string, Tone>} tones of the states to draw @param {number} end @returns {Item[]} */
+const states = (links, tones, end) =>
+  links
+    .filter(({state}) => Object.hasOwn(tones, state))
+    .map(link => ({
+      lane: linkName(link.node, link.peer),
+      from: millis(link.sinceUnixNano),
+      to: link.until ?? end,
+      href: link.href,
+      tone: tones[link.state],
+      state: link.state,
+      detail: `${link.node} reports: ${link.reason ?? (quality(link) || link.state)}`,
+    }));
 
-/**
- * A state lasts until its end of the link reports another, stops, or starts again.
- * @param {Span[]} reports
- * @param {Record<string, Tone>} tones of the states to draw
- * @param {Span[]} processes
- * @param {number} end
- * @returns {Item[]}
- */
-function states(reports, tones, processes, end) {
-  return [...groups(reports, span => `${span.node} ${span.attributes['mesh.peer.id']}`).values()].flatMap(ofEnd =>
-    ofEnd.flatMap(({node, at, href, attributes}, index) => {
-      const state = String(attributes['mesh.link.state']);
-      const ended = processes.find(span => span.node === node && span.at > at)?.at ?? end;
-      return Object.hasOwn(tones, state)
-        ? [
-            {
-              lane: linkName(node, String(attributes['mesh.peer.id'])),
-              from: at,
-              to: Math.min(ofEnd[index + 1]?.at ?? end, ended),
-              href,
-              tone: tones[state],
-              state,
-              detail: `${node} reports: ${attributes['mesh.link.reason'] ?? (quality(attributes) || state)}`,
-            },
-          ]
-        : [];
-    }),
-  );
-}
+/** @param {State} link */
+const quality = ({roundTripSeconds: seconds, loss}) =>
+  [seconds >= 0 && duration(seconds * 1e9), loss > 0 && `${figure(100 * loss)} % loss`].filter(Boolean).join(', ');
 
-/** @param {Record<string, any>} attributes of a link's change */
-function quality({'mesh.link.round_trip_time': seconds, 'mesh.link.loss': loss}) {
-  return [seconds >= 0 && duration(seconds * 1e9), loss > 0 && `${figure(100 * loss)} % loss`]
-    .filter(Boolean)
-    .join(', ');
-}
-
-/** @param {Cell[]} messages @param {Span[]} reports @returns {Parameters<typeof grid>[3]} */
-function traffic(messages, reports) {
+/** @param {Cell[]} messages @param {State[]} links @returns {Parameters<typeof grid>[3]} */
+function traffic(messages, links) {
   const sentBy = groups(messages, cell => `${cell.node} ${cell.by['mesh.next_hop.id']}`);
   const receivedBy = groups(messages, cell => `${cell.by['mesh.previous_hop.id']} ${cell.node}`);
   return (from, to) => {
     const cells = sentBy.get(`${from} ${to}`) ?? [];
-    const report = lastReport(reports, from, to);
+    const report = linkOf(links, from, to);
     if (cells.length === 0 && !report) return undefined;
     const sent = sum(cells, cell => cell.count);
     const arrived = Math.min(
       sent,
       sum(receivedBy.get(`${from} ${to}`) ?? [], cell => cell.count),
     );
-    const state = report?.attributes['mesh.link.state'];
+    const state = report?.state;
     // The newest messages may be on their way.
     const tone = TONES[state] ?? (sent - arrived > Math.max(2, sent / 20) ? 'warning' : 'usual');
     return {
       tone,
       text: `${figure(arrived)} of ${figure(sent)}`,
-      detail: state in TONES ? state : report && quality(report.attributes),
+      detail: state in TONES ? state : report && quality(report),
       href: (cells.at(-1) ?? report)?.href ?? '',
     };
   };

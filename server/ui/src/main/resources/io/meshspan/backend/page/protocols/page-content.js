@@ -83,10 +83,10 @@ export function content({page, parts, data, selection, frame, clusters}, foldBut
       .filter(panel => !isOneOfMany || !page.summary || isFolded || panel.isSummary)
       .map(panel => {
         const title = isOneOfMany ? `${panel.title} in ${cluster.name}` : panel.title;
-        const {readFrom, isPartial} = data[panel.source];
+        const {readFrom} = data[panel.source];
         const body = panel.draw({...cluster.frame, readFrom}, title);
         const since = (!panel.isSummary || !page.summary) && readFrom > frame.from ? readFrom : 0;
-        return {title: panel.isBare && !isOneOfMany && !since ? '' : title, since, isPartial, body};
+        return {title: panel.isBare && !isOneOfMany && !since ? '' : title, since, body};
       })
       .filter(panel => panel.body);
   const drawn = clusters.slice(0, most).map(each => ({...each, panels: panelsOf(each, false)}));
@@ -123,9 +123,9 @@ const figuresOf = ({figures, silentSince}) =>
       </p>`
     : stats(figures);
 
-/** @param {{title: string, since: number, isPartial: boolean, body: unknown}} panel */
-const section = ({title, since, isPartial, body}) =>
+/** @param {{title: string, since: number, body: unknown}} panel */
+const section = ({title, since, body}) =>
   html`<section class="panel">
     ${title && html`<h2>${title} ${since ? html`<span class="muted small">since ${timeOfDay(since)}</span>` : ''}</h2>`}
-    ${isPartial ? html`<p class="notice">Incomplete: a limit was reached. Select a shorter time.</p>` : ''}${body}
+    ${body}
   </section>`;

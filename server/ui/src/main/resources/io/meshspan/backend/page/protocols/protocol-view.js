@@ -97,7 +97,10 @@ function pageOf(family) {
         ? html`${context.isCut && !context.selection.filter ? spanRate(viewTitle(family, registry), context) : ''}
             <p class="muted small">
               ${isRing ? 'A mark shows the ring at its time.' : 'A mark opens its trace.'} Drag over a chart to select a
-              time. <a href=${pathTo('/traces', {q: `{ name =~ "${family}[.].*" }`})}>Search these traces</a>
+              time.
+              ${context.selection.filter && !isRing
+                ? 'A filter does not hide links, certificates, votes or who is behind.'
+                : ''} <a href=${pathTo('/traces', {q: `{ name =~ "${family}[.].*" }`})}>Search these traces</a>
             </p>`
         : '',
   };

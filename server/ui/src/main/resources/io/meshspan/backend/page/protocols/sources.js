@@ -2,17 +2,17 @@
 // Loads the sums and spans that panels draw.
 import * as api from '../api.js';
 import {localName} from '../model/meshes.js';
-import {millis, readSpans, readSums} from '../model/sums.js';
+import {epochNanos, millis, readSpans, readStates, readSums} from '../model/sums.js';
 
 /**
- * @typedef {{name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number}
- *   | {q: string, limit: number} | {service: string}} Source
- *   shortestStep: in milliseconds, for spans that come at intervals
+ * @typedef {{name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number, lookback?: string}
+ *   | {q: string, limit: number, lookbackMillis?: number} | {service: string} | {state: string}} Source
+ *   shortestStep: in milliseconds, for spans that come at intervals. A state ignores the filter, and so do spans with
+ *   a lookback
  * @typedef {object} Loaded
  * @property {import('../model/meshes.js').Located[]} items cells, spans, or what a route has for each mesh. One without a
  *   mesh is about all
  * @property {number} readFrom the time before which there were too many spans to read
- * @property {boolean} isPartial
  * @typedef {(scope: api.Scope, signal: AbortSignal) => Promise<Record<string, Loaded>>} Load
  */
 
@@ -28,11 +28,7 @@ export const loaderOf = (sources, filter) => async (scope, signal) => {
 };
 
 /** The items of an answer, and how complete they are. @param {Loaded['items']} items @param {any} answer */
-export const loadedFrom = (items, {readFromUnixNano, partial}) => ({
-  items,
-  readFrom: millis(readFromUnixNano ?? '0'),
-  isPartial: partial,
-});
+export const loadedFrom = (items, {readFromUnixNano}) => ({items, readFrom: millis(readFromUnixNano ?? '0')});
 
 /** @param {Source & {filter?: string}} source @param {api.Scope} scope @param {AbortSignal} signal */
 async function load(source, scope, signal) {
@@ -40,12 +36,23 @@ async function load(source, scope, signal) {
     const answer = await api.within('service', {name: source.service}, scope, signal).catch(error => {
       if (error.kind !== 'missing') throw error;
     });
-    return {items: answer ? [{...answer, node: answer.name}] : [], readFrom: 0, isPartial: Boolean(answer?.partial)};
+    return {items: answer ? [{...answer, node: answer.name}] : [], readFrom: 0};
+  }
+  if ('state' in source) {
+    const answer = await api.within('state', {of: source.state}, scope, signal);
+    return loadedFrom(readStates(answer), answer);
   }
   if ('q' in source) {
-    const answer = await api.within('spans', source, scope, signal);
+    const {q, limit, filter, lookbackMillis = 0} = source;
+    const start = epochNanos(lookbackMillis) < scope.start ? scope.start - epochNanos(lookbackMillis) : 0n;
+    const answer = await api.within(
+      'spans',
+      {q, limit, filter: lookbackMillis ? '' : filter},
+      {...scope, start},
+      signal,
+    );
     const items = readSpans(answer);
-    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0, isPartial: false};
+    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0};
   }
   const {shortestStep = 0, ...parameters} = source;
   const steps = Math.max(1, Math.min(STEPS, Math.floor(millis(scope.end - scope.start) / shortestStep) || 1));

@@ -1,9 +1,9 @@
 // @ts-check
 import {lanes} from '../charts/lanes.js';
 import {clipped, grid, nodeLink, table, toned, when} from '../charts/tables.js';
-import {byName, figure, groups, last, sum} from '../model/sums.js';
+import {byName, figure, groups, last, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
-import {culprits, endOf, keyFigures, latestBy, newestOf} from './key-figures.js';
+import {culprits, endOf, keyFigures, latestBy} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -22,18 +22,24 @@ export const sources = {
     value: ['spiffe.svid.ttl'],
     steps: 300,
   },
+  identities: {state: 'certificates'},
 };
 
 /** @param {Cell} cell */
 const outcomeOf = cell =>
   (cell.by['spiffe.handshake.outcome'] ?? (cell.errors > 0 ? 'failed' : 'accepted')).replaceAll('_', ' ');
 
-/** @param {number} millis */
-const timeLeft = millis => (millis < 0 ? `${duration(-millis * 1e6)} ago` : `in ${duration(millis * 1e6)}`);
+/** @param {import('../model/sums.js').State} identity @param {import('../charts/frame.js').Frame} frame */
+const nanosLeft = (identity, frame) => (millis(identity.expiryUnixNano) - endOf(frame)) * 1e6;
 
-/** @param {{handshakes: Cell[], certificates: Cell[]}} data @returns {Panel[]} */
-export function panels({handshakes, certificates}) {
-  const owners = new Map(certificates.map(cell => [cell.by['spiffe.id'], cell.node]));
+/** @param {number} nanos */
+const timeLeft = nanos => (nanos < 0 ? `${duration(-nanos)} ago` : `in ${duration(nanos)}`);
+
+/** @param {{handshakes: Cell[], certificates: Cell[], identities: import('../model/sums.js').State[]}} data @returns {Panel[]} */
+export function panels({handshakes, certificates, identities}) {
+  const owners = new Map(
+    [...certificates.map(cell => ({...cell, id: cell.by['spiffe.id']})), ...identities].map(({id, node}) => [id, node]),
+  );
   const nodeOf = (/** @type {string | undefined} */ id) =>
     id ? (owners.get(id) ?? id.replace(/^spiffe:\/\/[^/]*\//, '')) : 'unknown';
   const [clientOf, serverOf] = ['client', 'server'].map(
@@ -54,26 +60,17 @@ export function panels({handshakes, certificates}) {
           detail: `Reported by ${cell.node}`,
         }),
     );
-  const all = [...certificates, ...handshakes];
-  const identities = latestBy(
-    certificates.filter(cell => cell.values['spiffe.svid.ttl']),
-    cell => `${cell.node} ${cell.by['spiffe.id']}`,
-  )
-    .map(cell => ({...cell, expiry: cell.at + 1000 * (cell.values['spiffe.svid.ttl']?.last ?? 0)}))
-    // A node that has stopped leaves its certificate to expire.
-    .filter(({node, expiry}) => expiry > newestOf(all) || all.some(cell => cell.node === node && cell.at >= expiry))
-    .sort((a, b) => a.expiry - b.expiry);
   const refused = latestBy(handshakes, cell => `${cell.node} ${clientOf(cell)} ${serverOf(cell)}`).flatMap(cell =>
     cell.by['spiffe.refused.id'] ? nodeOf(cell.by['spiffe.refused.id']) : [],
   );
   const failures = sum(handshakes, cell => (outcomeOf(cell) === 'accepted' ? 0 : cell.count));
   return [
-    keyFigures('certificates', [], frame => [
+    keyFigures('identities', [], frame => [
       identities[0] && {
         label: 'Expires next',
         value: identities[0].node,
-        note: timeLeft(identities[0].expiry - endOf(frame)),
-        tone: identities[0].expiry < endOf(frame) ? 'bad' : '',
+        note: timeLeft(nanosLeft(identities[0], frame)),
+        tone: nanosLeft(identities[0], frame) < 0 ? 'bad' : '',
       },
       handshakes[0] && culprits('Refused at the last attempt', refused, 'bad'),
       handshakes[0] && {
@@ -83,7 +80,7 @@ export function panels({handshakes, certificates}) {
     ]),
     {
       title: 'Identities',
-      source: 'certificates',
+      source: 'identities',
       isSummary: true,
       draw: (frame, title) =>
         table(
@@ -91,9 +88,9 @@ export function panels({handshakes, certificates}) {
           ['Node', 'SPIFFE ID', 'Received', 'Expires'],
           identities.map(cell => [
             nodeLink(cell),
-            clipped(cell.by['spiffe.id'] ?? ''),
+            clipped(cell.id),
             when(cell),
-            toned(cell.expiry < endOf(frame) ? 'failure' : 'usual', timeLeft(cell.expiry - endOf(frame))),
+            toned(nanosLeft(cell, frame) < 0 ? 'failure' : 'usual', timeLeft(nanosLeft(cell, frame))),
           ]),
           'They expire later.',
         ),
@@ -101,7 +98,16 @@ export function panels({handshakes, certificates}) {
     {
       title: 'Certificates',
       source: 'certificates',
-      draw: (frame, title) => lanes(title, [...certificates.flatMap(lifetime), ...refusals], frame),
+      draw: (frame, title) =>
+        lanes(
+          title,
+          [
+            ...identities.filter(({at}) => at < frame.from).map(earlier),
+            ...certificates.flatMap(lifetime),
+            ...refusals,
+          ],
+          frame,
+        ),
     },
     {
       title: 'mTLS handshakes',
@@ -137,6 +143,16 @@ export function panels({handshakes, certificates}) {
     },
   ];
 }
+
+/** A certificate from before the time range. @param {import('../model/sums.js').State} identity @returns {Item} */
+const earlier = ({node, at, href, expiryUnixNano}) => ({
+  lane: node,
+  from: at,
+  to: millis(expiryUnixNano),
+  href,
+  tone: 'usual',
+  state: 'valid',
+});
 
 /** @param {Cell} cell @returns {Item[]} */
 function lifetime({node: lane, at: from, href, errors, values}) {

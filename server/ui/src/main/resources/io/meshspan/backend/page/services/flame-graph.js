@@ -120,11 +120,8 @@ class FlameGraph extends LitElement {
   }
 
   render() {
-    return this.graph.render(
-      'Loading the flame graph',
-      graph =>
-        html` ${graph.partial ? html`<p class="notice">Partial results. Choose a shorter time range.</p>` : ''}
-        ${graph.requests > 0 ? this.content(graph) : html`<p class="muted">No request took this long.</p>`}`,
+    return this.graph.render('Loading the flame graph', graph =>
+      graph.requests > 0 ? this.content(graph) : html`<p class="muted">No request took this long.</p>`,
     );
   }
 

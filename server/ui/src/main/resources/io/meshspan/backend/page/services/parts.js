@@ -76,14 +76,3 @@ export const figureCells = figures => [
   latencyText(figures, 'p50Nano'),
   traceLink(hrefOf(figures.slowTrace), 'Open a trace near the 95th percentile', latencyText(figures)),
 ];
-
-/** Says if an answer does not rest on all spans. @param {{partial?: boolean, readShare?: number}} answer */
-export function incomplete({partial, readShare = 1}) {
-  if (!partial) return '';
-  return html`<p class="notice" role="status">
-    ${readShare < 1
-      ? `Estimated from ${shareText(readShare)} of the spans; rare calls may be missing.`
-      : 'Partial results.'}
-    For complete figures, choose a shorter time range.
-  </p>`;
-}

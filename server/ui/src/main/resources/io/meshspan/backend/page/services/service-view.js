@@ -19,7 +19,7 @@ import {epochNanos, millis} from '../model/sums.js';
 import {scope, timeProblems} from '../model/time-range.js';
 import './flame-graph.js';
 import {serviceFigures} from './key-figures.js';
-import {groupLinks, icon, incomplete, partFailure, stateBadge, verdictOf} from './parts.js';
+import {groupLinks, icon, partFailure, stateBadge, verdictOf} from './parts.js';
 import {clustersWithin, newestRange, processesFor, storedScope, verdictsFor} from './requests.js';
 import {signals} from './service-charts.js';
 import {neighbourPanels, operationsPanel, versionsPanel} from './service-panels.js';
@@ -254,7 +254,7 @@ class ServiceView extends LitElement {
       colour: 'series',
       findings: joined(faultsOf(findings, this.diagnosis.value?.all ?? [])),
     };
-    return html`${incomplete(service)} ${this.chosenOperation(Boolean(operation))}
+    return html`${this.chosenOperation(Boolean(operation))}
     ${part.count > 0
       ? html`${serviceFigures(service, part)} ${signals(service, part, frame)}
         ${part.time ? this.timePanel(service, operation?.name, own) : ''}`

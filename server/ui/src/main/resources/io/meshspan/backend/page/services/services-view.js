@@ -18,7 +18,7 @@ import {isFixed, scope, timeProblems} from '../model/time-range.js';
 import {mapFigures} from './key-figures.js';
 import {nodeTable, serviceTables} from './map-tables.js';
 import {loadMarkedMap} from './marked-map.js';
-import {icon, incomplete, partFailure} from './parts.js';
+import {icon, partFailure} from './parts.js';
 import {newestRange, storedScope, verdictsFor} from './requests.js';
 import './service-map.js';
 import {icons, serviceStyles} from './styles.js';
@@ -124,7 +124,7 @@ class ServicesView extends LitElement {
 
   /** @param {Loaded} loaded */
   content({answer, graph, marks, newest}) {
-    if (graph.nodes.length === 0) return html`${incomplete(answer)}${this.nothing(newest)}`;
+    if (graph.nodes.length === 0) return this.nothing(newest);
     const shown = focused(graph, this.state.focus);
     if (shown.nodes.length === 0) {
       return html`<page-state
@@ -135,8 +135,7 @@ class ServicesView extends LitElement {
     }
     const drawn = drawable(shown, name => strengthOf(marks.get(name)) - 10 * (shown.steps.get(name) ?? 0));
     const linked = scopeOf(this.state);
-    return html`${this.showsNodes ? '' : mapFigures(graph, this.verdicts.value)} ${incomplete(answer)}
-      ${this.limits(graph, shown, drawn)}
+    return html`${this.showsNodes ? '' : mapFigures(graph, this.verdicts.value)} ${this.limits(graph, shown, drawn)}
       <section class="panel">
         <div class="heading">${this.choices()} ${this.showsNodes ? '' : legend(drawn)}</div>
         <service-map

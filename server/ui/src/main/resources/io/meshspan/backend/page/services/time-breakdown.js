@@ -10,7 +10,6 @@ import {servicePath} from '../model/route.js';
 import {hrefOf} from '../model/services.js';
 import {counted, epochNanos} from '../model/sums.js';
 import {clock, duration, shortTime} from '../model/time.js';
-import {incomplete} from './parts.js';
 import {serviceStyles} from './styles.js';
 
 /**
@@ -126,10 +125,7 @@ class TimeBreakdown extends LitElement {
   render() {
     if (!this.compared) return this.content(this.service, {before: 'Earlier', now: 'Later'});
     const titles = {before: 'Baseline', now: `Incident ${this.compared.id}`};
-    return this.during.render(
-      'Loading the baseline',
-      service => html`${service ? incomplete(service) : ''}${this.content(service, titles)}`,
-    );
+    return this.during.render('Loading the baseline', service => this.content(service, titles));
   }
 
   /** @param {Service | null} service @param {Record<Period, string>} titles */

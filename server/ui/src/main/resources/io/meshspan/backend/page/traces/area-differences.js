@@ -95,7 +95,7 @@ class AreaDifferences extends LitElement {
   }
 
   render() {
-    const {selection, rest, partial} = this.answer;
+    const {selection, rest} = this.answer;
     /** @type {Difference[]} */
     const all = this.answer.differences;
     const shown = this.showsAll ? all : all.slice(0, MOST_SHOWN);
@@ -107,7 +107,6 @@ class AreaDifferences extends LitElement {
           <li class="rest"><i></i>Rest: ${this.size(rest)}</li>
         </ul>
       </div>
-      ${partial ? html`<p class="notice" role="status">Incomplete: the comparison timed out.</p>` : ''}
       ${all.length === 0
         ? html`<p class="muted">${this.whyNone()}</p>`
         : html`<ul class="values">

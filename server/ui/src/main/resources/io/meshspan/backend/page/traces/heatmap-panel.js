@@ -100,11 +100,6 @@ class HeatmapPanel extends LitElement {
         </p>
         ${toggle('Count', SUBSETS, subset, spans => this.change({spans}))}
       </div>
-      ${heatmap.isPartial
-        ? html`<p class="notice" role="status">
-            Incomplete: counting timed out. Choose a shorter range, or add a service or an operation.
-          </p>`
-        : ''}
       ${estimatedUpTo
         ? html`<p class="muted small">Sampled up to ${duration(estimatedUpTo)}. Counts above that are exact.</p>`
         : ''}

@@ -1,0 +1,10 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {model} from './model.js';
+
+const {titleOf} = await model('incidents');
+
+test('a title has neither its mesh nor a whole UUID', () => {
+  const incidentTitle = 'Replicas diverged: 02511d47-d67c-49a3-9011-abb3109a44c1@eu';
+  assert.equal(titleOf({incidentTitle, mesh: 'eu'}), 'Replicas diverged: 02511d47…');
+});
