@@ -22,7 +22,7 @@ const SHORT_RANGE_NANOS = 3_600_000_000_000n;
  */
 export async function loadServices(state, members, signal) {
   const within = await storedScope(state, signal);
-  const {answer, graph, marks} = await loadMarkedMap(within, signal, {isPast: isFixed(state), trends: true});
+  const {graph, marks} = await loadMarkedMap(within, signal, {isPast: isFixed(state), trends: true});
   const linked = scopeOf(state);
   const strength = (/** @type {string} */ name) => strengthOf(marks.get(name));
   const services = graph.nodes.filter(

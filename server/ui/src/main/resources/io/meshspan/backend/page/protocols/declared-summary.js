@@ -44,13 +44,16 @@ export function summaryPanels(entries, data, registry) {
   const cellsIn = (/** @type {Entry} */ entry) => cellsOf(entry, data[entry.source]);
   const tables = [...groups(entries, each => each.table ?? '')].filter(([title]) => title);
   return [
-    ...figures.slice(0, 1).map(({source}) =>
-      keyFigures(source, [], frame =>
-        figures.map(each => {
-          const {text, change} = summaryOf(each, cellsIn(each), frame, registry);
-          const note = cellsIn(each).length > 0 ? change : `no ${each.span} spans`;
-          return figures.some(one => cellsIn(one).length > 0) && {label: each.title, value: text, note};
-        }),
+    ...figures.slice(0, 1).map(() =>
+      keyFigures(
+        figures.map(each => each.source),
+        [],
+        frame =>
+          figures.map(each => {
+            const {text, change} = summaryOf(each, cellsIn(each), frame, registry);
+            const note = cellsIn(each).length > 0 ? change : `no ${each.span} spans`;
+            return figures.some(one => cellsIn(one).length > 0) && {label: each.title, value: text, note};
+          }),
       ),
     ),
     ...tables.map(

@@ -14,14 +14,15 @@ const MOST_NAMES = 3;
 export const endOf = frame => Math.min(frame.to, Date.now());
 
 /**
- * @param {string} source
+ * @param {string | string[]} sources those that limit its time
  * @param {Array<{at: number}>} evidence what figures of the present rest on. If it is old, the row says so
  * @param {(frame: import('../charts/frame.js').Frame) => Parameters<typeof stats>[0]} figuresOf
  * @returns {import('./panel-page.js').Panel}
  */
-export const keyFigures = (source, evidence, figuresOf) => ({
+export const keyFigures = (sources, evidence, figuresOf) => ({
   title: 'Key figures',
-  source,
+  source: [sources].flat()[0],
+  sources: [sources].flat(),
   isSummary: true,
   isBare: true,
   draw(frame) {

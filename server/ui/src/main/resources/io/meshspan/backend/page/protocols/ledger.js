@@ -68,7 +68,7 @@ export function panels({blocks, heights, tips, invalid, work, syncs, ...ofClient
   const makers = invalid.flatMap(proof => proof.maker ?? []);
   const namesOf = (/** @type {State[]} */ some) => some.map(tip => tip.node);
   return [
-    keyFigures('tips', tips, () => [
+    keyFigures(['tips', 'invalid'], tips, () => [
       tips.length > 0 && {label: 'Height', value: figure(Math.max(...tips.map(tip => tip.height)))},
       tips.some(tip => tip.hash) && culprits('On another chain', namesOf(forked), isFinal ? 'bad' : 'warn'),
       tips.length > 0 &&

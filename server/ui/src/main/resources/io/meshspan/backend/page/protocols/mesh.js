@@ -84,7 +84,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
     },
   };
   return [
-    keyFigures('changes', [...messages, ...changes, ...statuses, ...views], () => {
+    keyFigures(['changes', 'messages'], [...messages, ...changes, ...statuses, ...views], () => {
       // An attempt without a route has no next hop.
       const total = sum(messages, cell => (cell.by['mesh.next_hop.id'] ? cell.count : cell.errors));
       const failed = sum(messages, cell => cell.errors);

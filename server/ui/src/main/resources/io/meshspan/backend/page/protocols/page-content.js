@@ -83,7 +83,7 @@ export function content({page, parts, data, selection, frame, clusters}, foldBut
       .filter(panel => !isOneOfMany || !page.summary || isFolded || panel.isSummary)
       .map(panel => {
         const title = isOneOfMany ? `${panel.title} in ${cluster.name}` : panel.title;
-        const {readFrom} = data[panel.source];
+        const readFrom = Math.max(...(panel.sources ?? [panel.source]).map(name => data[name].readFrom));
         const body = panel.draw({...cluster.frame, readFrom}, title);
         const since = (!panel.isSummary || !page.summary) && readFrom > frame.from ? readFrom : 0;
         return {title: panel.isBare && !isOneOfMany && !since ? '' : title, since, body};

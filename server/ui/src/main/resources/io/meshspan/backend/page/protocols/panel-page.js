@@ -22,7 +22,7 @@ import {pageStyles} from './page-styles.js';
  * @typedef {import('../charts/frame.js').Frame} Frame
  * @typedef {import('./family.js').Data} Data
  * @typedef {object} Panel
- * @property {string} title @property {string} source the one that limits its time
+ * @property {string} title @property {string} source the one that limits its time @property {string[]} [sources] if several do
  * @property {string[]} [shows] the kinds of findings that have it as their chart; others have the first panel
  * @property {boolean} [isSummary] it is about the end of the time range, and the chart only of the findings that it shows
  * @property {boolean} [isBare] it shows its title only beside the panels of other clusters

@@ -65,7 +65,7 @@ export function panels({handshakes, certificates, identities}) {
   );
   const failures = sum(handshakes, cell => (outcomeOf(cell) === 'accepted' ? 0 : cell.count));
   return [
-    keyFigures('identities', [], frame => [
+    keyFigures(['identities', 'handshakes'], [], frame => [
       identities[0] && {
         label: 'Expires next',
         value: identities[0].node,

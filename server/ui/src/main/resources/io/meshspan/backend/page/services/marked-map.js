@@ -33,7 +33,7 @@ export async function loadMarkedMap(within, signal, {isPast, showsNodes, trends}
     finding => [...concerned(finding, graph.nodes, processes), ...inCluster(finding).subjects],
     finding => inCluster(finding).affected,
   );
-  return {answer, graph, marks};
+  return {graph, marks};
 }
 
 /** @param {import('../model/incidents.js').Finding} finding @param {api.Interval} time */

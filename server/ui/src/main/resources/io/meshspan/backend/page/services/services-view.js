@@ -123,7 +123,7 @@ class ServicesView extends LitElement {
   }
 
   /** @param {Loaded} loaded */
-  content({answer, graph, marks, newest}) {
+  content({graph, marks, newest}) {
     if (graph.nodes.length === 0) return this.nothing(newest);
     const shown = focused(graph, this.state.focus);
     if (shown.nodes.length === 0) {
