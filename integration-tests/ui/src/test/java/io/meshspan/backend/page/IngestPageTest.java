@@ -85,7 +85,7 @@ class IngestPageTest {
         m.senders(
           [{service: 'ancient'}, {service: 'moved', lastSpanUnixNano: '9990e9'},
            {service: 'stopped', lastSpanUnixNano: '9900e9'}, {service: 'ahead', lastSpanUnixNano: '9990e9'}],
-          {exporters: [], arrivals: [
+          {maxSilenceNano: '65e9', exporters: [], arrivals: [
             {service: 'moved', lastReceivedUnixNano: '9000e9', lastSpanUnixNano: '8999e9'},
             {service: 'ahead', lastReceivedUnixNano: '9700e9', lastSpanUnixNano: '9990e9'}]},
           1e7).map(each => `${each.service} ${each.state}`).join()""";

@@ -3,6 +3,8 @@ package io.meshspan.backend.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -101,8 +103,12 @@ class SplitPagesTest {
   }
 
   private String of(String mesh, int seconds) {
+    return between(mesh, 0, seconds);
+  }
+
+  private String between(String mesh, int from, int to) {
     return "?mesh=%s&from=%d000000&to=%d000000"
-        .formatted(mesh, startMillis, startMillis + seconds * 1_000L);
+        .formatted(mesh, startMillis + from * 1_000L, startMillis + to * 1_000L);
   }
 
   @BeforeEach
@@ -167,46 +173,35 @@ class SplitPagesTest {
   }
 
   @Test
-  void anAddressNamesItsOwnerAtTheTimeAndAnUnknownOneStays() {
-    assertThat(
-            model(
-                """
-                m.reportsOf([['b', '2', '1'], ['a', '1', '1'], ['c', '1', '1'], ['b', '2', '1'], ['b', '2', '9'], ['b', '2']]
-                    .map(([node, own, id]) => ({node, by: {'mesh.member.id': own, 'mesh.coordinator.id': id}})))
-                  .map(({leader, leads}) => leader + (leads ? '*' : '')).join()
-                """))
-        .isEqualTo("a,a*,c*,c,9,");
+  void aLeaderKeepsItsColorInAnotherRange() {
+    person.opens("/protocols/mesh" + between("cache", 50, 70));
+
+    person.seesMark("cache 5", "follows cache 4");
+    assertThat(colorsOf("cache 5")).isEqualTo("series-4");
   }
 
   @Test
-  void aLeaderKeepsItsColorInAnotherRangeAndSharesItWithNoOther() {
-    String colors =
-        """
-        (leaders => m.reportsOf(leaders.flatMap(id =>
-              [1, 2, 3, 4, 5, 6, 7].map(node => ({node: `n${node}`, by: {'mesh.coordinator.id': id}}))))
-            .filter(report => report.leads).map(report => report.colour))(%s)
-        """;
-    List<?> all = (List<?>) model(colors.formatted("['n1', 'n3', 'n7']"));
+  void aFilterForOneFollowerKeepsItsLeader() {
+    String filter =
+        "{ span.raft.group.id = \"naming\" && span.mesh.member.id = \"%s\" }".formatted(address(3));
+    person.opens(
+        "/protocols/raft"
+            + of("config", SECONDS)
+            + "&filter="
+            + URLEncoder.encode(filter, StandardCharsets.UTF_8));
 
-    assertThat(all).hasSize(3).doesNotHaveDuplicates();
-    assertThat(model(colors.formatted("['n3']"))).isEqualTo(List.of(all.get(1)));
+    person.sees("Leader config 1 term 2");
+    person.seesMark("config 3", "led by config 1");
+    assertThat(person.ask(Person.hasMark("config 1", "leader"))).isEqualTo(false);
   }
 
   @Test
-  void aLateBatchIsNoSilence() {
-    assertThat(
-            model(
-                """
-                m.silencesOf([['a', 0], ['b', 0], ['a', 6], ['a', 30], ['a', 36]]
-                    .map(([node, s]) => ({node, from: s * 1000, at: s * 1000, to: s * 1000 + 2000})), 42000)
-                  .map(({node, from, to}) => `${node} ${from / 1000}-${to / 1000}`).join()
-                """))
-        .isEqualTo("a 8-30,b 2-42");
-  }
+  void aSplitShowsBothLeaders() {
+    String filter =
+        URLEncoder.encode("{ span.raft.group.id = \"naming\" }", StandardCharsets.UTF_8);
+    person.opens("/protocols/raft" + between("config", 50, 60) + "&filter=" + filter);
 
-  private Object model(String expression) {
-    person.isAt("/health");
-    return person.model("leaders", expression);
+    person.sees("Leader config 1 term 2 Named as leader config 1, config 4");
   }
 
   /** In the order of time, without repetitions. */

@@ -67,6 +67,7 @@ public record AllowedRoutes(Right right, Set<String> get, Set<String> post) {
               "/api/meshspan/findings",
               "/api/meshspan/findings/stream",
               "/api/meshspan/flame-graph",
+              "/api/meshspan/groups",
               "/api/meshspan/heatmap",
               "/api/meshspan/lint",
               "/api/meshspan/meshes",

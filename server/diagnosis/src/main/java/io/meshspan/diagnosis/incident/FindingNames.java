@@ -26,6 +26,7 @@ final class FindingNames {
   static final int MAX_TITLE = 60;
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final Pattern UUID = Pattern.compile("(\\p{XDigit}+-){4}\\p{XDigit}{12}");
   private static final Pattern SHELL_WORD = Pattern.compile("\\w[\\w.:/@-]*");
 
   /** What quotes do not make safe: an option, and what a terminal, chat or other shell changes. */
@@ -42,6 +43,10 @@ final class FindingNames {
     List<String> where =
         IntStream.range(0, report.subjects().size())
             .filter(i -> report.subjects().get(i) != Subject.Whole.MESH)
+            .filter(
+                i ->
+                    !(report.subjects().get(i) instanceof Subject.OfGroup group
+                        && UUID.matcher(group.text()).matches()))
             .mapToObj(report.subjectTexts()::get)
             .toList();
     if (where.isEmpty() && report.mesh().equals(MeshId.DEFAULT)) {

@@ -2,6 +2,7 @@ package io.meshspan.model.consumers;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,12 @@ public record GroupLag(
       }
     }
     return false;
+  }
+
+  @JsonProperty
+  @Json.UnixNano
+  long staleAt() {
+    return Freshness.CONSUMER_GROUP.staleAt(at);
   }
 
   public boolean hasMembers() {

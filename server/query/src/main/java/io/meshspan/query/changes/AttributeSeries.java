@@ -1,6 +1,7 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
@@ -94,7 +95,9 @@ final class AttributeSeries {
         || Arrays.stream(values).allMatch(it -> Objects.equals(it, values[0]))) {
       return Optional.empty();
     } else if (!key.isNumber()) {
-      return state(isStatus ? MAX_TRANSITIONS : 0);
+      // A new leader is a change, even after earlier elections.
+      int usual = GroupReport.isLeaderKey(key.name()) ? baseline.length : MAX_TRANSITIONS;
+      return state(isStatus ? usual : 0);
     }
     double[] numbers = new double[times.length];
     Arrays.setAll(numbers, i -> Declarations.numberOf(values[i]));

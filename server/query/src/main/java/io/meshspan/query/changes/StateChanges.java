@@ -1,6 +1,7 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.ChangeScan.Source;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,9 +32,6 @@ final class StateChanges {
 
   private static final int MAX_RARE = 2;
   private static final int MAX_ATTRIBUTES = 6;
-
-  /** The attributes of a status in which healthy nodes agree. */
-  private static final Pattern SHARED = Pattern.compile(".*\\.(version|(leader|coordinator)\\.id)");
 
   private record Subject(MeshId mesh, String name, String subject) {}
 
@@ -179,7 +176,10 @@ final class StateChanges {
       keys.add(0, ConsumerLag.KEY);
     }
     keys.stream()
-        .filter(it -> isStatus && SHARED.matcher(it.name()).matches())
+        // Healthy nodes agree in these.
+        .filter(
+            it ->
+                isStatus && (it.name().endsWith(".version") || GroupReport.isLeaderKey(it.name())))
         .forEach(it -> reportDisagreement(subject, it, byNode));
     byNode.forEach(
         (node, samples) -> {

@@ -2,6 +2,7 @@ package io.meshspan.query.consumers;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.consumers.TopicLoad;
@@ -36,7 +37,13 @@ public record Consumers(
       int groupCount,
       List<TopicLoad> topics,
       List<GroupHistory> groups,
-      @JsonProperty("group") Optional<GroupDetail> detail) {}
+      @JsonProperty("group") Optional<GroupDetail> detail) {
+    @JsonProperty
+    @Json.UnixNano
+    long staleAt() {
+      return Freshness.CONSUMER_GROUP.staleAt(lastReport);
+    }
+  }
 
   /**
    * A group at its last report, which is in {@code trace}.

@@ -114,7 +114,7 @@ final class NameScan {
   /** A server of a traced system is found as a node and not as a service. */
   private static boolean isOfServer(Activity activity) {
     return activity.process().isWatcher()
-        || !activity.type().protocol().isEmpty()
+        || !activity.report().protocol().isEmpty()
         || isOfBroker(activity)
         || activity.type().name().equals(SpanNames.REPLICATION_RING_STATUS);
   }

@@ -1,6 +1,7 @@
 package io.meshspan.query.partitions;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.consumers.SpanFields;
@@ -28,6 +29,12 @@ public record TopicReader(
           .thenComparingLong(reader -> -reader.lagNanos())
           .thenComparingLong(reader -> -reader.lagRecords())
           .thenComparing(TopicReader::name);
+
+  @JsonProperty
+  @Json.UnixNano
+  long staleAt() {
+    return Freshness.CONSUMER_GROUP.staleAt(lastReport);
+  }
 
   /** Takes a group with only the partitions of the topic. */
   static TopicReader of(GroupLag group) {

@@ -1,5 +1,7 @@
 package io.meshspan.query.partitions;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.model.consumers.ConsumerCluster;
 import io.meshspan.model.consumers.LogStatus;
@@ -35,7 +37,13 @@ public record TopicStates(List<OfCluster> clusters, boolean isPartial) {
       @Json.UnixNano long lastReport,
       long offlineCount,
       int topicCount,
-      List<TopicState> topics) {}
+      List<TopicState> topics) {
+    @JsonProperty
+    @Json.UnixNano
+    long staleAt() {
+      return Freshness.CONSUMER_GROUP.staleAt(lastReport);
+    }
+  }
 
   /**
    * Returns the topic with this name, with its partitions and readers. Without such a topic, a name

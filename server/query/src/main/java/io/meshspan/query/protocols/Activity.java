@@ -1,20 +1,22 @@
 package io.meshspan.query.protocols;
 
-import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.group.GroupReport;
+import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.raft.RaftGroup;
+import io.meshspan.store.SeriesKey;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * The spans of one process that say the same about its node.
  *
  * @param first the start of the oldest
  * @param last the start of the newest
- * @param number the block height, the round, the members or the partitions led of the newest
+ * @param number the block height, the round, the commit index or the partitions led of the newest
  */
 public record Activity(
     NodeKey node,
@@ -33,58 +35,33 @@ public record Activity(
   static final String STATUS = SpanNames.RAFT_STATUS;
   static final String VIEW = SpanNames.MESH_VIEW;
 
-  /** The state of commits that a restarted server repeats. They say nothing about the present. */
-  static final String REPLAYED = "replayed";
-
-  static final long NO_TERM = RaftGroup.NO_TERM;
-
-  private static final Set<String> FAILED =
-      Set.of(
-          EnumValues.RAFT_ELECTION_OUTCOME_TIMED_OUT, EnumValues.RAFT_PRE_VOTE_OUTCOME_UNANSWERED);
-
   /**
-   * What the spans have in common. Raft's have a group, a protocol and a term, and views a group.
+   * What the spans have in common.
    *
-   * @param state a role, an outcome or a broker's state; "" for none
+   * @param state a broker's; "" for none
    */
-  public record Type(
-      String name, SpanKind kind, String group, String protocol, String state, long term) {}
+  public record Type(String name, SpanKind kind, String state, GroupReport report) {
+    static Type of(SeriesKey series, SpanFields fields) {
+      String name = series.name();
+      boolean isOfBroker =
+          name.equals(NodeRoles.BROKER) || name.equals(SpanNames.REPLICATION_BROKER_CHANGE);
+      String state =
+          isOfBroker ? SpanSums.label(fields, AttributeNames.REPLICATION_BROKER_STATE) : "";
+      return new Type(name, series.kind(), state, GroupReport.of(name, series.kind(), fields));
+    }
+  }
 
   boolean is(String name) {
     return type.name().equals(name);
   }
 
-  long term() {
-    return type.term();
+  public GroupReport report() {
+    return type.report();
   }
 
-  /** Whether only a Raft server sends such spans. */
-  boolean isOfRaftServer() {
-    return type.name().startsWith("raft.") && !is(SpanNames.RAFT_WRITE);
-  }
-
-  /** Of a status: whether the server has no leader, and asks for votes. */
-  boolean isCandidate() {
-    return type.state().equals(EnumValues.RAFT_ROLE_CANDIDATE);
-  }
-
-  boolean claimsToLead() {
-    return RaftGroup.claimsToLead(type.name(), type.kind(), type.state());
-  }
-
-  boolean follows() {
-    return type.state().equals(EnumValues.RAFT_ROLE_FOLLOWER)
-        || (is(REPLICATION) && type.kind() == SpanKind.SERVER);
-  }
-
-  /** An election or pre-vote that did not make the node a leader. */
-  boolean isCandidacy() {
-    return (is(ELECTION) || is(PRE_VOTE)) && !claimsToLead();
-  }
-
-  /** A rejected pre-vote is none: the server that refused it usually has a leader. */
-  boolean isFailedCandidacy() {
-    return isCandidacy() && FAILED.contains(type.state());
+  /** The starts of the oldest and the newest span. */
+  LongStream times() {
+    return first == last ? LongStream.of(last) : LongStream.of(first, last);
   }
 
   /** The mean time between two spans; 0 for a single one. */

@@ -1,10 +1,9 @@
 package io.meshspan.query.protocols;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.AttributeNames;
-import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.raft.RaftGroup;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
@@ -74,23 +73,15 @@ public final class ActivityScan {
 
   private static final SpanColumns COLUMNS =
       new SpanColumns(
-          Stream.of(
-              AttributeNames.RUNTIME_NODE_PENDING,
-              AttributeNames.RAFT_GROUP_ID,
-              AttributeNames.RAFT_TERM,
-              AttributeNames.RAFT_ROLE,
-              AttributeNames.RAFT_ELECTION_OUTCOME,
-              AttributeNames.RAFT_PRE_VOTE_OUTCOME,
-              AttributeNames.RAFT_ENTRIES_REPLAYED,
-              AttributeNames.MESH_GROUP_ID,
-              AttributeNames.MESH_MEMBER_ID,
-              AttributeNames.MESH_COORDINATOR_ID,
-              AttributeNames.MESH_MEMBERS,
-              AttributeNames.LEDGER_BLOCK_HEIGHT,
-              AttributeNames.FL_ROUND,
-              AttributeNames.RAFT_PROTOCOL,
-              AttributeNames.REPLICATION_BROKER_STATE,
-              AttributeNames.REPLICATION_PARTITIONS_LEADING));
+          Stream.concat(
+              GroupReport.KEYS.stream(),
+              Stream.of(
+                  AttributeNames.RUNTIME_NODE_PENDING,
+                  AttributeNames.RAFT_COMMIT_INDEX,
+                  AttributeNames.LEDGER_BLOCK_HEIGHT,
+                  AttributeNames.FL_ROUND,
+                  AttributeNames.REPLICATION_BROKER_STATE,
+                  AttributeNames.REPLICATION_PARTITIONS_LEADING)));
 
   private record Key(NodeNames.Sender sender, Activity.Type type) {
     // Each span is looked up by this key, and the generated methods are slow in a new JVM.
@@ -99,17 +90,17 @@ public final class ActivityScan {
       return other instanceof Key that
           && sender.equals(that.sender)
           && type.kind() == that.type.kind()
-          && type.term() == that.type.term()
           && type.name().equals(that.type.name())
           && type.state().equals(that.type.state())
-          && type.group().equals(that.type.group())
-          && type.protocol().equals(that.type.protocol());
+          && type.report().equals(that.type.report());
     }
 
     @Override
     public int hashCode() {
-      return ((sender.hashCode() * 31 + type.name().hashCode()) * 31 + type.group().hashCode()) * 31
-          + Long.hashCode(type.term());
+      return ((sender.hashCode() * 31 + type.name().hashCode()) * 31
+                  + type.report().group().hashCode())
+              * 31
+          + Long.hashCode(type.report().term());
     }
   }
 
@@ -175,8 +166,7 @@ public final class ActivityScan {
       Sum sum = new Sum();
       sum.add(at, at, 1);
       Activity.Type type =
-          new Activity.Type(
-              SpanNames.RUNTIME_STATUS, SpanKind.INTERNAL, "", "", "", Activity.NO_TERM);
+          new Activity.Type(SpanNames.RUNTIME_STATUS, SpanKind.INTERNAL, "", GroupReport.NONE);
       sums.put(new Key(names.add(owner, "", at), type), sum);
     }
   }
@@ -288,8 +278,7 @@ public final class ActivityScan {
     SeriesKey series = extent.series();
     NodeNames.Sender sender = names.add(series.resource(), "", extent.first());
     names.add(series.resource(), "", extent.last());
-    Activity.Type type =
-        new Activity.Type(series.name(), series.kind(), "", "", "", Activity.NO_TERM);
+    Activity.Type type = new Activity.Type(series.name(), series.kind(), "", GroupReport.NONE);
     summaries
         .computeIfAbsent(new Key(sender, type), any -> new Sum())
         .add(extent.first(), extent.last(), extent.spans());
@@ -356,7 +345,8 @@ public final class ActivityScan {
     lacking.addAll(EVENTS);
     if (hasAtMostOne(ofProcess, key -> key.sender().nodeId())
         && hasAtMostOne(
-            ofProcess, key -> key.type().name().equals(Activity.VIEW) ? "" : key.type().group())) {
+            ofProcess,
+            key -> key.type().name().equals(Activity.VIEW) ? "" : key.type().report().group())) {
       for (String event : EVENTS) {
         long newer =
             ofProcess.stream()
@@ -377,8 +367,7 @@ public final class ActivityScan {
   private static boolean supersedes(Activity.Type newer, String event) {
     boolean isVote = event.equals(Activity.ELECTION) || event.equals(Activity.PRE_VOTE);
     return isVote
-        ? newer.name().equals(Activity.ELECTION)
-            && RaftGroup.claimsToLead(newer.name(), newer.kind(), newer.state())
+        ? newer.name().equals(Activity.ELECTION) && newer.report().leads()
         : newer.name().equals(event);
   }
 
@@ -395,7 +384,9 @@ public final class ActivityScan {
     long start = span.startEpochNanos();
     NodeNames.Sender sender =
         names.add(span.series().resource(), SpanSums.label(fields, ProcessIdentity.NODE_ID), start);
-    Sum sum = into.computeIfAbsent(new Key(sender, typeOf(span, fields, sender)), any -> new Sum());
+    Sum sum =
+        into.computeIfAbsent(
+            new Key(sender, Activity.Type.of(span.series(), fields)), any -> new Sum());
     if (start >= sum.last && ROLES.contains(span.series().name())) {
       sum.number =
           number(
@@ -403,7 +394,7 @@ public final class ActivityScan {
               switch (span.series().name()) {
                 case NodeRoles.BLOCK -> AttributeNames.LEDGER_BLOCK_HEIGHT;
                 case NodeRoles.BROKER -> AttributeNames.REPLICATION_PARTITIONS_LEADING;
-                case Activity.VIEW -> AttributeNames.MESH_MEMBERS;
+                case Activity.STATUS, Activity.COMMIT -> AttributeNames.RAFT_COMMIT_INDEX;
                 default -> AttributeNames.FL_ROUND;
               });
     }
@@ -411,39 +402,7 @@ public final class ActivityScan {
     return into.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
   }
 
-  private static Activity.Type typeOf(SpanCursor span, SpanFields fields, NodeNames.Sender sender) {
-    String name = span.series().name();
-    if (name.equals(Activity.VIEW)) {
-      String group = SpanSums.label(fields, AttributeNames.MESH_GROUP_ID);
-      String role = ViewRoles.stateOf(fields, sender);
-      return new Activity.Type(name, span.series().kind(), group, "", role, Activity.NO_TERM);
-    }
-    if (!name.startsWith("raft.")) {
-      String state =
-          name.equals(NodeRoles.BROKER) || name.equals(SpanNames.REPLICATION_BROKER_CHANGE)
-              ? SpanSums.label(fields, AttributeNames.REPLICATION_BROKER_STATE)
-              : "";
-      return new Activity.Type(name, span.series().kind(), "", "", state, Activity.NO_TERM);
-    }
-    String state =
-        switch (name) {
-          case Activity.ELECTION -> SpanSums.label(fields, AttributeNames.RAFT_ELECTION_OUTCOME);
-          case Activity.PRE_VOTE -> SpanSums.label(fields, AttributeNames.RAFT_PRE_VOTE_OUTCOME);
-          default -> SpanSums.label(fields, AttributeNames.RAFT_ROLE);
-        };
-    boolean isReplay =
-        !state.equals(EnumValues.RAFT_ROLE_LEADER)
-            && fields.get(AttributeNames.RAFT_ENTRIES_REPLAYED) != null;
-    return new Activity.Type(
-        name,
-        span.series().kind(),
-        SpanSums.label(fields, AttributeNames.RAFT_GROUP_ID),
-        SpanSums.label(fields, AttributeNames.RAFT_PROTOCOL),
-        isReplay ? Activity.REPLAYED : state,
-        number(fields, AttributeNames.RAFT_TERM).orElse(Activity.NO_TERM));
-  }
-
-  private static OptionalLong number(SpanFields fields, String key) {
+  static OptionalLong number(SpanFields fields, String key) {
     double number = SpanSums.number(fields, key);
     return Double.isFinite(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
   }

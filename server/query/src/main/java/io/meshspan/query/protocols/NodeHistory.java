@@ -1,8 +1,16 @@
 package io.meshspan.query.protocols;
 
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import io.meshspan.model.Freshness;
+import io.meshspan.model.group.GroupReport.Role;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,15 +26,13 @@ final class NodeHistory {
   /** Spans still begin while a node shuts down. */
   private static final long STOPPING = Duration.ofSeconds(10).toNanos();
 
-  /** Longer than exporters wait with a batch, and than clocks usually differ. */
-  private static final long MIN_SILENCE = Duration.ofSeconds(15).toNanos();
-
   /** So many spans make an operation regular, and so many missing ones make a silence. */
   private static final int REGULAR = 10;
 
   private record Operation(String name, SpanKind kind, String group) {
     static Operation of(Activity activity) {
-      return new Operation(activity.type().name(), activity.type().kind(), activity.type().group());
+      return new Operation(
+          activity.type().name(), activity.type().kind(), activity.report().group());
     }
   }
 
@@ -36,13 +42,22 @@ final class NodeHistory {
   private final Map<Operation, Activity> regular = new HashMap<>();
   private final Map<NodeHistory, Boolean> silentBeside = new HashMap<>();
 
-  NodeHistory(List<Activity> activities) {
+  static Map<NodeKey, NodeHistory> of(List<Activity> all) {
+    return all.stream()
+        .collect(groupingBy(Activity::node, collectingAndThen(toList(), NodeHistory::new)));
+  }
+
+  private NodeHistory(List<Activity> activities) {
     // A watcher stands in for a node that the cluster lists, and that sends no spans itself.
     long own = lastOf(activities.stream().filter(each -> !each.process().isWatcher()));
     long listed = lastOf(activities.stream().filter(each -> each.is(NodeRoles.BROKER)));
     oldestFirst =
         activities.stream()
-            .filter(each -> !each.process().isWatcher() || own == 0 || listed - own > MIN_SILENCE)
+            .filter(
+                each ->
+                    !each.process().isWatcher()
+                        || own == 0
+                        || Freshness.MEMBER.isStale(own, listed))
             .sorted(Comparator.comparingLong(Activity::last))
             .toList();
     lifecycle =
@@ -54,7 +69,7 @@ final class NodeHistory {
           runs.computeIfAbsent(each.process(), any -> new LongSummaryStatistics());
       run.accept(each.first());
       run.accept(each.last());
-      if (each.count() >= REGULAR && !each.isCandidacy()) {
+      if (each.count() >= REGULAR && each.report().role() != Role.CANDIDATE) {
         regular.put(Operation.of(each), each);
       }
     }
@@ -79,6 +94,28 @@ final class NodeHistory {
 
   Optional<Activity> newest(String name) {
     return oldestFirst.stream().filter(each -> each.is(name)).reduce((older, newer) -> newer);
+  }
+
+  /** Its newest status, or else the newest other span of a Raft server. */
+  Optional<Activity> newestOfServer() {
+    return newest(Activity.STATUS)
+        .or(
+            () ->
+                oldestFirst.stream()
+                    .filter(it -> it.report().isOfServer())
+                    .reduce((older, newer) -> newer));
+  }
+
+  /** Whether it is a cluster's member, which sends a span every few seconds. */
+  boolean hasHeartbeats() {
+    return oldestFirst.stream()
+        .map(it -> it.type().name())
+        .anyMatch(
+            name ->
+                name.startsWith("raft.")
+                    || name.startsWith("replication.")
+                    || name.equals(Activity.VIEW)
+                    || name.equals(SpanNames.MESH_MESSAGE_FORWARD));
   }
 
   /** Whether the node announced a stop, and has not run since. */
@@ -121,7 +158,8 @@ final class NodeHistory {
 
   /** Whether the process of this activity has stopped, or has a successor. */
   boolean hasEndedAfter(Activity activity) {
-    long end = runs.get(activity.process()).getMax();
+    LongSummaryStatistics own = runs.get(activity.process());
+    long end = own == null ? activity.last() : own.getMax();
     return hasStoppedAfter(activity)
         || hasStartedAfter(activity.last(), activity)
         || runs.entrySet().stream()
@@ -131,7 +169,7 @@ final class NodeHistory {
 
   /** Whether a peer went on with work that both did regularly, long after this node's last span. */
   boolean isSilentBeside(NodeHistory peer) {
-    return peer.lastHeard() - lastHeard() > MIN_SILENCE
+    return Freshness.MEMBER.isStale(lastHeard(), peer.lastHeard())
         && silentBeside.computeIfAbsent(
             peer, any -> peer.regular.values().stream().anyMatch(this::misses));
   }
@@ -144,7 +182,7 @@ final class NodeHistory {
 
   /** Whether the node's last span is long before a time, for work with this usual interval. */
   boolean isSilentUntil(long time, long intervalNanos) {
-    long silence = time - lastHeard();
-    return silence > MIN_SILENCE && silence / REGULAR > intervalNanos;
+    return Freshness.MEMBER.isStale(lastHeard(), time)
+        && (time - lastHeard()) / REGULAR > intervalNanos;
   }
 }

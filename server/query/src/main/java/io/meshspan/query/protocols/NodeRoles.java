@@ -6,17 +6,14 @@ import static io.meshspan.model.names.SpanNames.FL_AGGREGATION;
 import static io.meshspan.model.names.SpanNames.FL_LOCAL_TRAINING;
 import static io.meshspan.model.names.SpanNames.LEDGER_BLOCK_CREATE;
 import static io.meshspan.model.names.SpanNames.REPLICATION_STATUS;
-import static java.util.stream.Collectors.collectingAndThen;
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
-import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
-import io.meshspan.model.systems.TracedSystem.Consensus;
+import io.meshspan.model.group.GroupState;
 import io.meshspan.model.systems.TracedSystem.ReplicationWords;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
@@ -41,7 +38,9 @@ import java.util.function.BinaryOperator;
  * @param name see {@link NodeNames}
  * @param lastSeenAt the start of the node's newest span
  * @param hasStopped whether it announced a stop, and no later start
- * @param isLeader whether it leads a Raft group; see {@link GroupActivity}
+ * @param isSilent whether its mesh's cluster members have gone on sending spans without it
+ * @param isLeader whether it leads a Raft group; see {@link GroupState}
+ * @param follows the leaders and coordinators that it names, by their names within its mesh
  * @param roles such as {@code Raft leader, term 7}
  * @param process the sender of its newest span
  */
@@ -50,7 +49,9 @@ public record NodeRoles(
     MeshId mesh,
     @JsonProperty("lastHeardUnixNano") long lastSeenAt,
     @JsonProperty("stopped") boolean hasStopped,
+    boolean isSilent,
     boolean isLeader,
+    Set<String> follows,
     List<String> roles,
     Set<String> families,
     @JsonIgnore ProcessIdentity process) {
@@ -75,6 +76,12 @@ public record NodeRoles(
     return process.isWatcher();
   }
 
+  @JsonProperty
+  @Json.UnixNano
+  long staleAt() {
+    return Freshness.PROCESS.staleAt(lastSeenAt);
+  }
+
   /** What a cluster knows about its brokers. */
   public interface BrokerStateLookup {
     /** Returns a broker's state at the time of its cluster's last report; "" if it is unknown. */
@@ -88,10 +95,15 @@ public record NodeRoles(
 
   public static Result of(QueryService queries, TimeRange range, BrokerStateLookup brokers) {
     ActivityScan.Result scan = ActivityScan.of(queries, range);
-    Map<NodeKey, NodeHistory> histories =
-        scan.activities().stream()
-            .collect(groupingBy(Activity::node, collectingAndThen(toList(), NodeHistory::new)));
-    Map<NodeKey, List<String>> leaders = leaders(GroupActivity.of(histories), scan.readFrom());
+    Map<NodeKey, NodeHistory> histories = NodeHistory.of(scan.activities());
+    GroupRoles groups = new GroupRoles(scan, histories);
+    Map<MeshId, Long> lastHeartbeats = new HashMap<>();
+    histories.forEach(
+        (key, history) -> {
+          if (history.hasHeartbeats()) {
+            lastHeartbeats.merge(key.mesh(), history.lastHeard(), Math::max);
+          }
+        });
     Map<MeshId, Activity> aggregations =
         scan.activities().stream()
             .filter(each -> each.is(AGGREGATION))
@@ -104,13 +116,11 @@ public record NodeRoles(
         scan.activities().stream()
             .filter(each -> each.is(BROKER))
             .collect(toMap(each -> each.node().mesh(), Activity::last, Math::max));
-    Map<NodeKey, List<String>> views = ViewRoles.of(scan.activities());
     List<NodeRoles> nodes = new ArrayList<>();
     histories.forEach(
         (key, history) -> {
           long lastReport = lastReports.getOrDefault(key.mesh(), history.lastHeard());
-          List<String> roles = new ArrayList<>(leaders.getOrDefault(key, raftRole(history)));
-          roles.addAll(views.getOrDefault(key, List.of()));
+          List<String> roles = groups.rolesOf(key, history);
           Optional.ofNullable(aggregations.get(key.mesh()))
               .filter(each -> each.node().equals(key))
               .ifPresent(each -> roles.add("aggregator" + numbered(", round", each)));
@@ -126,7 +136,12 @@ public record NodeRoles(
                   key.mesh(),
                   history.lastHeard(),
                   history.hasStopped(),
-                  leaders.containsKey(key),
+                  history.hasHeartbeats()
+                      && !history.hasStopped()
+                      && Freshness.CLUSTER.isStale(
+                          history.lastHeard(), lastHeartbeats.get(key.mesh())),
+                  groups.isLeader(key),
+                  groups.leadersOf(key),
                   roles,
                   families(history, queries.classifier()),
                   history.newest().process()));
@@ -134,61 +149,6 @@ public record NodeRoles(
     nodes.sort(Comparator.comparing(NodeRoles::name, NodeIds.NATURAL_ORDER));
     Optional<Long> cut = ScanBudget.cutAt(scan.readFrom(), range);
     return new Result(nodes, cut, cut.isPresent());
-  }
-
-  /** Ignores leadership from before {@code readFrom}: the span that ended it may be unread. */
-  private static Map<NodeKey, List<String>> leaders(List<GroupActivity> groups, long readFrom) {
-    Map<MeshId, Long> counts =
-        groups.stream()
-            .filter(group -> !group.name().isEmpty())
-            .collect(groupingBy(GroupActivity::mesh, counting()));
-    Map<NodeKey, List<String>> roles = new HashMap<>();
-    for (GroupActivity group : groups) {
-      boolean namesGroup = !group.name().isEmpty() && counts.get(group.mesh()) > 1;
-      group
-          .leader()
-          .filter(claim -> claim.last() >= readFrom)
-          .ifPresent(
-              claim ->
-                  roles
-                      .computeIfAbsent(claim.node(), any -> new ArrayList<>())
-                      .add(
-                          protocol(claim)
-                              + " leader"
-                              + (namesGroup ? " of " + group.name() : "")
-                              + (claim.term() == Activity.NO_TERM
-                                  ? ""
-                                  : ", " + termName(claim) + " " + claim.term())));
-    }
-    return roles;
-  }
-
-  /** Returns the role of a node that leads no group. A former leader is only a "server". */
-  private static List<String> raftRole(NodeHistory history) {
-    Optional<Activity> status = history.newest(Activity.STATUS);
-    if (status.isPresent()) {
-      Activity newest = status.get();
-      return List.of(
-          protocol(newest) + " " + (newest.claimsToLead() ? "server" : newest.type().state()));
-    }
-    return history.oldestFirst().stream()
-        .filter(Activity::isOfRaftServer)
-        .reduce((older, newer) -> newer)
-        .map(
-            newest ->
-                newest.claimsToLead()
-                    ? "Raft server"
-                    : newest.isFailedCandidacy() ? "Raft candidate" : "Raft follower")
-        .stream()
-        .toList();
-  }
-
-  private static String protocol(Activity activity) {
-    return Consensus.of(activity.type().protocol()).displayName();
-  }
-
-  private static String termName(Activity activity) {
-    return Consensus.of(activity.type().protocol()).term();
   }
 
   private static String brokerRole(

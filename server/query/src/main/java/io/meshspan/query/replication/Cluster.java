@@ -1,6 +1,8 @@
 package io.meshspan.query.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
@@ -22,4 +24,11 @@ public record Cluster(
     @Json.Entries(key = "step") Map<Integer, Map<Problem.Kind, Long>> counts,
     List<Broker> brokers,
     FetchMatrix fetches,
-    @JsonUnwrapped Partitions partitions) {}
+    @JsonUnwrapped Partitions partitions) {
+  @JsonProperty
+  @Json.UnixNano
+  long staleAt() {
+    long period = brokers.stream().mapToLong(Broker::watcherPeriod).reduce(0, Math::max);
+    return Freshness.CLUSTER.staleAt(lastReport.orElse(0L) + period);
+  }
+}

@@ -1,6 +1,8 @@
 package io.meshspan.query.ring;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.model.ring.PeerOpinion;
 import io.meshspan.model.ring.PeerStatus;
@@ -25,6 +27,11 @@ public record RingSnapshot(
     List<RingProblem> problems,
     List<Moment> history,
     List<Relation> relations) {
+  @JsonProperty
+  @Json.UnixNano
+  long staleAt() {
+    return Freshness.CLUSTER.staleAt(lastReport);
+  }
 
   /** The first problem of a kind at one time. */
   public record Moment(int step, @Json.UnixNano long at, RingProblem.Kind kind, String sentence) {}

@@ -7,6 +7,7 @@ import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.Pause;
 import io.meshspan.query.nodes.ResourcePredicates;
+import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.NodeRoles;
 import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.query.replication.BrokerRoles;
@@ -105,8 +106,7 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
   }
 
   static String local(String name, NodeRoles node) {
-    String mesh = "@" + node.mesh().name();
-    return name.endsWith(mesh) ? name.substring(0, name.length() - mesh.length()) : name;
+    return NodeNames.local(name, node.mesh());
   }
 
   private static Found read(QueryService queries, TimeRange range, NodeRoles node, String name) {

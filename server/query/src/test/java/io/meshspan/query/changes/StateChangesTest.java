@@ -80,6 +80,17 @@ final class StateChangesTest {
   }
 
   @Test
+  void aNewLeaderIsListedEvenIfTheBaselineHasManyElections() {
+    raft(
+        (id, second) ->
+            "~leader.id="
+                + (second >= 340 ? "n3" : second < 280 && second / 30 % 2 == 0 ? "n2" : "n1"));
+
+    assertThat(script.lines())
+        .containsExactly("08:05:40.0 state n1, n2, n3: raft.status: leader.id n1 → n3");
+  }
+
+  @Test
   void theMemberWhoseCommitsStopIsNamed() {
     raft(
         (id, second) -> "~commit.index=" + 10 * (id.equals("n3") ? Math.min(second, 340) : second));

@@ -98,6 +98,19 @@ final class ReportedLeaderTest {
   }
 
   @Test
+  void aLeaderWhoseSpansStopLeadsWhileItsFollowersNameIt() {
+    for (int second = 21; second <= 60; second++) {
+      add(
+          second,
+          "n2",
+          Activity.STATUS,
+          "raft.group.id=metadata raft.role=follower raft.term=2 raft.leader.id=kafka-n1");
+    }
+
+    assertThat(roles()).startsWith("*Raft leader, term 2");
+  }
+
+  @Test
   void aLeaderThatHasStoppedReportingLeadsNoMore() {
     statuses(21, 40, "follower", 2, "n2");
 

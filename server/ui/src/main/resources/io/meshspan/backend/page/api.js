@@ -12,7 +12,7 @@ import {offerSignIn, warn} from './parts/store-warnings.js';
 /** @typedef {{start: bigint, end: bigint}} Interval epoch nanoseconds */
 /** @typedef {Interval & {mesh?: string}} Scope all meshes unless it names one */
 /**
- * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'consumers' | 'topics' | 'meshes'
+ * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'groups' | 'consumers' | 'topics' | 'meshes'
  *   | 'calls' | 'service-map' | 'service' | 'findings' | 'completion' | 'node' | 'flame-graph' | 'verdict' | 'names'
  *   | 'topic' | 'senders' | 'changes' | 'state'} Route
  */

@@ -1,7 +1,9 @@
 package io.meshspan.backend.api.meshspan;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.backend.task.TaskHealth;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.BackendStatistics.Exporter;
@@ -27,6 +29,12 @@ record BackendStatus(
     Optional<Long> retentionSeconds,
     List<TaskHealth> tasks,
     List<NamedExporter> exporters) {
+  /** A sender that has sent nothing for this long is silent. */
+  @JsonProperty
+  long maxSilenceNanos() {
+    return Freshness.PROCESS.nanos();
+  }
+
   record PortNumbers(int query, int otlpGrpc, int otlpHttp) {}
 
   record NamedExporter(@JsonUnwrapped ProcessName process, @JsonUnwrapped Exporter report) {}

@@ -10,6 +10,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.consumers.Consumers;
 import io.meshspan.query.partitions.TopicStates;
 import io.meshspan.query.protocols.Completion;
+import io.meshspan.query.protocols.Groups;
 import io.meshspan.query.protocols.Meshes;
 import io.meshspan.query.protocols.Rates;
 import io.meshspan.query.protocols.SpanSearch;
@@ -73,6 +74,7 @@ final class ProtocolApi {
           entry("node", ProtocolApi::node),
           entry("nodes", request -> BrokerRoles.nodes(request.queries(), request.range())),
           entry("replication", ProtocolApi::replication),
+          entry("groups", ProtocolApi::groups),
           entry("rings", ProtocolApi::rings),
           entry("consumers", ProtocolApi::consumers),
           entry("meshes", request -> Meshes.of(request.allMeshes(), request.range())),
@@ -138,6 +140,16 @@ final class ProtocolApi {
   private static Replication replication(ViewRequest request) {
     String topic = request.stripped("topic");
     return Replication.of(request.queries(), request.range(), topic);
+  }
+
+  private static Groups groups(ViewRequest request) {
+    QueryParameters parameters = request.parameters();
+    return Groups.of(
+        request.queries(),
+        request.range(),
+        parameters.choice("family", "raft", "mesh").equals("mesh"),
+        parameters.text("filter").map(any -> filter(parameters)),
+        request.now().toEpochMilli() * 1_000_000);
   }
 
   private static Rings rings(ViewRequest request) {

@@ -151,6 +151,7 @@ final class ViewResponsesTest {
           rings-all-fields,     15,  25, rings?mesh=shop-on-kafka&node=db-1
           nodes,                 0,  70, nodes
           node,               4000, 4300, node?name=db-1
+          groups,               24,  28, groups?mesh=zookeeper-faults
           meshes,                0,  70, meshes
           families,              0,  70, families
           rates,                 0, 150, rates?mesh=zookeeper-faults

@@ -1,13 +1,9 @@
 package io.meshspan.diagnosis.detect.nodes;
 
 import static io.meshspan.diagnosis.support.Times.MINUTE;
-import static io.meshspan.model.names.AttributeNames.MESH_COORDINATOR_ID;
-import static io.meshspan.model.names.AttributeNames.MESH_GROUP_ID;
-import static io.meshspan.model.names.AttributeNames.MESH_MEMBERS;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.report.Sentence;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.Takeover;
@@ -19,13 +15,14 @@ import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Figure;
 import io.meshspan.diagnosis.vitals.Figure.Name;
 import io.meshspan.diagnosis.vitals.Vitals;
+import io.meshspan.model.group.GroupReport;
+import io.meshspan.model.group.GroupState;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,8 +31,6 @@ import java.util.stream.Stream;
 public final class GroupViews implements Rule {
   /** A running node that has sent no view for this long has left the group. */
   private static final long LEFT_AFTER = 5 * MINUTE;
-
-  private static final int MAX_NAME = 200;
 
   private final Nodes nodes;
   private final Consumer<Takeover> onTakeover;
@@ -72,11 +67,15 @@ public final class GroupViews implements Rule {
   }
 
   private static String groupOf(ReceivedSpan view) {
-    return Texts.shortened(Attributes.text(view.span(), MESH_GROUP_ID), MAX_NAME);
+    return GroupReport.of(view.span()).group();
+  }
+
+  private static int sizeOf(ReceivedSpan view) {
+    return GroupReport.of(view.span()).members().size();
   }
 
   private Optional<Node> coordinatorOf(ReceivedSpan view) {
-    return nodes.find(view.node(), Attributes.text(view.span(), MESH_COORDINATOR_ID));
+    return nodes.find(view.node(), GroupReport.of(view.span()).leader());
   }
 
   /** A lost member is no longer awaited once newer nodes have restored the size of its group. */
@@ -97,7 +96,7 @@ public final class GroupViews implements Rule {
         && view.node().number() > lost.node().number()
         && view.node().startedAt() > lost.at()
         && groupOf(view).equals(groupOf(lost))
-        && view.names(MESH_MEMBERS).size() >= lost.names(MESH_MEMBERS).size();
+        && sizeOf(view) >= sizeOf(lost);
   }
 
   /** One reading for each group. Those with the most coordinators or members come first. */
@@ -113,17 +112,12 @@ public final class GroupViews implements Rule {
         .map(group -> read(group, now));
   }
 
-  /** The number of recent views with each coordinator. */
-  private Map<String, Long> sidesOf(List<ReceivedSpan> group, long now) {
-    return group.stream()
-        .filter(each -> each.isRecent(now))
-        .map(
-            each ->
-                coordinatorOf(each)
-                    .map(Node::name)
-                    .orElse(Texts.shortened(each.fields().text(MESH_COORDINATOR_ID), MAX_NAME)))
-        .filter(each -> !each.isEmpty())
-        .collect(Collectors.groupingBy(each -> each, TreeMap::new, Collectors.counting()));
+  private Map<String, List<Node>> sidesOf(List<ReceivedSpan> group, long now) {
+    GroupState<Node> state = new GroupState<>(Node::name, nodes::find);
+    group.stream()
+        .filter(it -> it.isRecent(now))
+        .forEach(it -> state.add(it.node(), GroupReport.of(it.span()), it.at()));
+    return state.sides(any -> true);
   }
 
   private ClusterReading read(List<ReceivedSpan> group, long now) {
@@ -131,11 +125,11 @@ public final class GroupViews implements Rule {
     List<ReceivedSpan> recent = group.stream().filter(each -> each.isRecent(now)).toList();
     long lost = members.stream().filter(each -> each.state().isMissing()).count();
     long known = members.stream().filter(each -> each.state() != NodeState.LEFT).count();
-    long listed = recent.stream().mapToLong(it -> it.names(MESH_MEMBERS).size()).max().orElse(0);
-    Map<String, Long> sides = sidesOf(group, now);
+    long listed = recent.stream().mapToLong(GroupViews::sizeOf).max().orElse(0);
+    Map<String, List<Node>> sides = sidesOf(group, now);
     String note =
         sides.size() > 1
-            ? sides.values().stream().map(Object::toString).collect(Collectors.joining(" + "))
+            ? sides.values().stream().map(it -> "" + it.size()).collect(Collectors.joining(" + "))
             : listed > known ? (listed - known) + " unknown" : "";
     Figure up = Figure.members(Name.NODES_UP, recent.size(), lost, Math.max(known, listed), "node");
     return new ClusterReading(

@@ -18,11 +18,10 @@ import io.meshspan.diagnosis.topology.RaftStatuses;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.ClusterReading;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.raft.RaftGroup;
-import io.meshspan.model.raft.RaftGroup.Claim;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -126,21 +125,14 @@ public final class ElectionTracker implements Rule {
     return group.name();
   }
 
-  private static void addClaim(GroupElections group, Span span, Node node, String state) {
-    if (RaftGroup.claimsToLead(span.name(), span.kind(), state)) {
-      boolean isElection = span.name().equals(SpanNames.RAFT_LEADER_ELECTION);
-      group.leadership.add(new Claim<>(node, termOf(span), span.startEpochNanos(), isElection));
-    }
-  }
-
-  private static long termOf(Span span) {
-    double term = Attributes.number(span, AttributeNames.RAFT_TERM);
-    return term >= 0 ? (long) term : RaftGroup.NO_TERM;
+  private GroupElections add(Span span, Node node, long now) {
+    GroupElections group = groupOf(span, node, now);
+    group.state.add(node, GroupReport.of(span), span.startEpochNanos());
+    return group;
   }
 
   private void onCommit(Span span, Node node, long now) {
-    GroupElections group = groupOf(span, node, now);
-    addClaim(group, span, node, Attributes.text(span, AttributeNames.RAFT_ROLE));
+    GroupElections group = add(span, node, now);
     onCommit(group, span, now);
     if (!failing.isEmpty() && !group.id.isEmpty()) {
       GroupElections unnamed =
@@ -175,11 +167,10 @@ public final class ElectionTracker implements Rule {
   /** Adds followers to the group. They count for the majority even if they send no commit spans. */
   private void onReplication(Span span, Node node, long now) {
     if (span.kind() == SpanKind.SERVER) {
-      GroupElections group = groupOf(span, node, now);
+      GroupElections group = add(span, node, now);
       group.replicatedAt = span.failed() ? group.replicatedAt : now;
     } else if (span.kind() == SpanKind.CLIENT) {
-      GroupElections group = groupOf(span, node, now);
-      addClaim(group, span, node, "");
+      GroupElections group = add(span, node, now);
       if (group.servers.size() < 3 || span.failed()) {
         nodes
             .find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID))
@@ -189,7 +180,7 @@ public final class ElectionTracker implements Rule {
   }
 
   private void onPreVote(Span span, Node node, long now) {
-    GroupElections group = groupOf(span, node, now);
+    GroupElections group = add(span, node, now);
     String outcome = Attributes.text(span, AttributeNames.RAFT_PRE_VOTE_OUTCOME);
     if (outcome.isEmpty()
         || span.startEpochNanos() <= group.electedEnd
@@ -205,11 +196,16 @@ public final class ElectionTracker implements Rule {
 
   private void onElection(Span span, Node node, long now) {
     GroupElections group = groupOf(span, node, now);
+    GroupReport report = GroupReport.of(span);
+    if (report.leads() && group.termOfStatus != report.term()) {
+      onNewLeader(group, span, node, report.term(), now);
+    }
+    group.state.add(node, report, span.startEpochNanos());
     double term = Attributes.number(span, AttributeNames.RAFT_TERM);
     String outcome = Attributes.text(span, AttributeNames.RAFT_ELECTION_OUTCOME);
     boolean hasLostToLeader =
-        term <= group.leadership.term() && span.startEpochNanos() < group.electedEnd + OVERLAP;
-    if (outcome.equals(EnumValues.RAFT_ELECTION_OUTCOME_WON)) {
+        term <= group.state.term() && span.startEpochNanos() < group.electedEnd + OVERLAP;
+    if (report.leads()) {
       onElected(group, span, node, term, now);
     } else if (!outcome.isEmpty() && !hasLostToLeader && !RaftStatuses.reportsStatus(span)) {
       onFailed(group, span, node, term, now);
@@ -218,44 +214,27 @@ public final class ElectionTracker implements Rule {
 
   /** A leader's first status in a term stands for its election, which may have no span. */
   private void onStatus(Span span, Node node, long now) {
-    if (RaftStatuses.reportsStatus(span)
-        || !Attributes.text(span, AttributeNames.RAFT_ROLE).equals(EnumValues.RAFT_ROLE_LEADER)) {
+    GroupReport report = GroupReport.of(span);
+    if (RaftStatuses.reportsStatus(span) || !report.leads()) {
       return;
     }
     GroupElections group = groupOf(span, node, now);
-    group.hasStatus = true;
-    long term = termOf(span);
-    // Terms start again when a group is set up anew.
-    boolean isNew =
-        group
-            .leadership
-            .leader()
-            .filter(
-                old ->
-                    term > old.term()
-                        || (term < old.term()
-                            && span.startEpochNanos() - old.startEpochNanos() > STALE))
-            .isPresent();
-    if (isNew) {
-      onNewLeader(group, span, node, now);
-      group.termOfStatus = term;
+    long term = group.state.lastClaim().isPresent() ? group.state.term() : report.term();
+    group.state.add(node, report, span.startEpochNanos());
+    if (group.state.term() != term && report.term() != GroupReport.NO_TERM) {
+      onNewLeader(group, span, node, report.term(), now);
+      group.termOfStatus = report.term();
     }
-    group.leadership.add(new Claim<>(node, term, span.startEpochNanos(), isNew));
   }
 
-  private void onNewLeader(GroupElections group, Span span, Node node, long now) {
+  private void onNewLeader(GroupElections group, Span span, Node node, long term, long now) {
     group
-        .leadership
-        .leaderBefore(termOf(span))
-        .ifPresent(
-            old -> listeners.forEach(each -> each.onElected(group, old.source(), node, span, now)));
+        .state
+        .leaderBefore(term)
+        .ifPresent(old -> listeners.forEach(each -> each.onElected(group, old, node, span, now)));
   }
 
   private void onElected(GroupElections group, Span span, Node node, double term, long now) {
-    if (group.termOfStatus != termOf(span)) {
-      onNewLeader(group, span, node, now);
-    }
-    addClaim(group, span, node, EnumValues.RAFT_ELECTION_OUTCOME_WON);
     group.hasHadLeader = true;
     group.ownName =
         RaftStatuses.reportsStatus(span)
@@ -332,7 +311,8 @@ public final class ElectionTracker implements Rule {
   /** One reading for the groups of each mesh that report no status. */
   public Stream<ClusterReading> readings() {
     return all().stream()
-        .filter(group -> !group.hasStatus && !group.servers.stream().allMatch(Node::isRetired))
+        .filter(
+            group -> !group.state.isPeriodic() && !group.servers.stream().allMatch(Node::isRetired))
         .collect(Collectors.groupingBy(group -> group.mesh))
         .values()
         .stream()

@@ -9,11 +9,12 @@ import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.node.Node;
-import io.meshspan.model.raft.RaftGroup;
+import io.meshspan.model.group.GroupState;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The rules' state for one Raft group: its servers, its failed elections and its findings. */
@@ -35,7 +36,6 @@ public final class GroupElections {
   boolean hasHadLeader;
   boolean hasCommitted;
   boolean holdsElections;
-  boolean hasStatus;
 
   /** When it last committed or elected a leader. */
   long progressAt;
@@ -49,7 +49,7 @@ public final class GroupElections {
   /** The group's name if its servers report their status, else null. */
   Statement ownName;
 
-  final RaftGroup<Node> leadership = new RaftGroup<>();
+  final GroupState<Node> state = new GroupState<>(Node::name, (node, any) -> Optional.empty());
   long electedEnd = NEVER;
 
   /** Null while no candidacy has failed since the last progress. */
@@ -97,6 +97,7 @@ public final class GroupElections {
   void addServer(Node node) {
     if (!servers.contains(node)) {
       servers.removeIf(Node::isRetired);
+      state.removeIf(Node::isRetired);
       if (servers.size() < MAX_SERVERS) {
         servers.stream().findFirst().ifPresent(node::addPeer);
         servers.add(node);

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.vitals.Figure.Level;
 import io.meshspan.diagnosis.vitals.Figure.Name;
 import io.meshspan.diagnosis.vitals.Vitals;
 import io.meshspan.model.names.KindNames;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,10 +38,15 @@ record GroupFigures(List<GroupElections> groups, Reporter reporter) {
       return Figure.noLeader(Level.OUTAGE);
     }
     return groups.stream()
-        .flatMap(each -> each.leadership.leader().stream())
-        .reduce((one, other) -> one.startEpochNanos() > other.startEpochNanos() ? one : other)
-        .map(claim -> claim.source())
-        .map(node -> node.isUp() ? Figure.leader(node.name()) : Figure.noLeader(Level.ABNORMAL))
+        .map(each -> each.state)
+        .filter(state -> state.lastClaim().isPresent())
+        .max(Comparator.comparingLong(state -> state.lastClaim().orElseThrow().at()))
+        .map(
+            state ->
+                state
+                    .leader(Node::isUp)
+                    .map(it -> Figure.leader(it.name()))
+                    .orElse(Figure.noLeader(Level.ABNORMAL)))
         .orElseGet(() -> Figure.unknown(Name.LEADER));
   }
 

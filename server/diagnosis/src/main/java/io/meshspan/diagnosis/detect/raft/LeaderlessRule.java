@@ -18,9 +18,9 @@ import io.meshspan.diagnosis.topology.node.ContactFailure;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.NodeState;
 import io.meshspan.diagnosis.topology.node.Nodes;
+import io.meshspan.model.group.GroupState.Member;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.raft.RaftGroup.Claim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -166,7 +166,7 @@ public final class LeaderlessRule implements Rule {
       return Optional.of(Confidence.CERTAIN);
     }
     if (breaksMajority(group, isMissing)
-        || group.leadership.leader().map(Claim::source).filter(isMissing).isPresent()) {
+        || group.state.lastClaim().map(Member::node).filter(isMissing).isPresent()) {
       return Optional.of(Confidence.VERY_LIKELY);
     }
     return breaksMajority(group, isMissing.or(node -> hasBeenSilent(node, failed, now)))

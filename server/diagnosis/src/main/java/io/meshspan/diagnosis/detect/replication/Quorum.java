@@ -3,11 +3,7 @@ package io.meshspan.diagnosis.detect.replication;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
-import static io.meshspan.model.names.AttributeNames.MESH_MEMBER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_WAIT_TIME;
-import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
-import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
-import static io.meshspan.model.names.AttributeNames.RAFT_VOTERS;
 
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.FindingKey;
@@ -18,14 +14,16 @@ import io.meshspan.diagnosis.report.Detection;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.RaftGroups;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
 import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Vitals;
-import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.Freshness;
+import io.meshspan.model.group.GroupReport;
+import io.meshspan.model.group.GroupReport.Role;
+import io.meshspan.model.group.GroupState;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import io.meshspan.store.model.Span;
@@ -55,9 +53,6 @@ final class Quorum {
   /** A process that starts or wakes reports its groups within this time. */
   private static final long STARTING = 30 * SECOND;
 
-  /** Three batches of an exporter with OpenTelemetry's defaults. */
-  private static final long MAX_STATUS_DELAY = 15 * SECOND;
-
   private final Nodes nodes;
   private final Reporter reporter;
   private final MeshId mesh;
@@ -65,6 +60,7 @@ final class Quorum {
   private final Consensus protocol;
   private final long firstSeenAt;
   private final Map<Node, Member> members = new LinkedHashMap<>();
+  private final GroupState<Node> state;
   private final QuorumLosses losses;
   private long leaderlessAt = NEVER;
   private boolean wasMajorityLost;
@@ -77,6 +73,7 @@ final class Quorum {
 
   private static final class Member {
     ReceivedSpan status;
+    GroupReport report;
     long hadLeaderAt = NEVER;
 
     /** The first status without a leader; null while it has one. */
@@ -89,7 +86,7 @@ final class Quorum {
     boolean hasStopped(long now) {
       Node node = status.node();
       long due = Math.max(status.at() + 2 * interval, node.steadyAt() + STARTING);
-      return node.isSending(now) && !node.isWatched() && now - due > MAX_STATUS_DELAY;
+      return node.isSending(now) && !node.isWatched() && Freshness.MEMBER.isStale(due, now);
     }
 
     Health health() {
@@ -98,25 +95,12 @@ final class Quorum {
           : Health.FAULTY;
     }
 
-    /** Its ID in the lists of voters; "" if they have its node's name. */
-    String id() {
-      return status.fields().text(MESH_MEMBER_ID);
-    }
-
-    List<String> voters() {
-      return status.names(RAFT_VOTERS);
-    }
-
-    boolean hasRole(String role) {
-      return status.fields().text(RAFT_ROLE).equals(role);
-    }
-
     boolean isIn(List<String> ids) {
-      return ids.contains(status.node().name()) || ids.contains(id());
+      return report.isIn(ids, status.node().name());
     }
 
     boolean isVoter() {
-      return voters().isEmpty() ? !hasRole(EnumValues.RAFT_ROLE_OBSERVER) : isIn(voters());
+      return report.members().isEmpty() ? report.role() != Role.OBSERVER : isIn(report.members());
     }
   }
 
@@ -127,6 +111,7 @@ final class Quorum {
     this.id = id;
     this.protocol = protocol;
     this.firstSeenAt = now;
+    this.state = new GroupState<>(Node::name, nodes::find);
     this.losses = new QuorumLosses(reporter, this);
     reporter.topology().raftGroups().add(mesh, id);
   }
@@ -162,7 +147,7 @@ final class Quorum {
 
   /** The voters in a status. If it lists none, all servers that have reported are the voters. */
   private List<String> votersIn(ReceivedSpan status) {
-    List<String> listed = status.names(RAFT_VOTERS);
+    List<String> listed = GroupReport.of(status.span()).members();
     return !listed.isEmpty()
         ? listed
         : members.values().stream()
@@ -180,8 +165,10 @@ final class Quorum {
     boolean isContinuous = member.status != null && member.status.at() >= node.steadyAt() - SECOND;
     member.interval = isContinuous ? Math.min(now - member.status.at(), MINUTE) : 0;
     member.status = new ReceivedSpan(node, span, now);
+    member.report = GroupReport.of(span);
+    state.add(node, member.report, now);
     losses.onStatus(member.status);
-    if (!Attributes.text(span, RAFT_LEADER_ID).isEmpty()) {
+    if (!member.report.leader().isEmpty()) {
       member.hadLeaderAt = now;
       member.firstWithoutLeader = null;
     } else if (member.firstWithoutLeader == null || !isContinuous) {
@@ -204,7 +191,10 @@ final class Quorum {
         Vitals.Type.RAFT,
         List.copyOf(members.keySet()),
         new QuorumFigures(nodes, recent, this::votersIn)
-            .read(isLeaderless, node -> hasStopped(node, now)));
+            .read(
+                state.leader(node -> members.get(node).status.isRecent(now)),
+                isLeaderless,
+                node -> hasStopped(node, now)));
   }
 
   /** Whether a server was missing, or the group had no leader, since a time. */
@@ -216,11 +206,9 @@ final class Quorum {
   /** Removes the servers that have left, and returns false once none remains. */
   boolean retainMembers(Predicate<ReceivedSpan> hasLeft) {
     members.keySet().removeIf(Node::isRetired);
-    if (members.values().stream().allMatch(each -> hasLeft.test(each.status))) {
-      return false;
-    }
     members.values().removeIf(each -> hasLeft.test(each.status) && !each.isVoter());
-    return !members.isEmpty();
+    state.removeIf(node -> !members.containsKey(node));
+    return !members.values().stream().allMatch(each -> hasLeft.test(each.status));
   }
 
   /**
@@ -301,8 +289,8 @@ final class Quorum {
   }
 
   private boolean speaksForLeader(Member member) {
-    String leader = member.status.fields().text(RAFT_LEADER_ID);
-    return member.hasRole(EnumValues.RAFT_ROLE_LEADER)
+    String leader = member.report.leader();
+    return member.report.leads()
         || (!leader.isEmpty()
             && (member.isIn(List.of(leader))
                 || (members.values().stream().noneMatch(it -> it.isIn(List.of(leader)))
@@ -319,31 +307,24 @@ final class Quorum {
   private void releaseReplaced(List<Member> current, long now) {
     for (Member old : members.values()) {
       if (old.status.node().state().isMissing()
-          && !old.id().isEmpty()
+          && !old.report.id().isEmpty()
           && (isRemoved(old, current)
-              || current.stream().anyMatch(it -> it.id().equals(old.id())))) {
+              || current.stream().anyMatch(it -> it.report.id().equals(old.report.id())))) {
         nodes.onLeft(old.status.node(), now);
       }
     }
   }
 
-  /** Whether a leader no longer lists it among the voters. */
-  private static boolean isRemoved(Member member, List<Member> current) {
-    return !member.hasRole(EnumValues.RAFT_ROLE_OBSERVER)
-        && current.stream()
-            .filter(each -> each.hasRole(EnumValues.RAFT_ROLE_LEADER))
-            .anyMatch(leader -> leader.isIn(leader.voters()) && !member.isIn(leader.voters()));
+  private boolean isRemoved(Member member, List<Member> current) {
+    return state.isRemoved(member.status.node(), it -> current.contains(members.get(it.node())));
   }
 
   /** Whether a status is of this group, and not of another one with its name. */
   boolean includes(Span status, Node node) {
-    if (members.containsKey(node)) {
-      return true;
-    }
-    List<String> voters = Attributes.texts(status, RAFT_VOTERS);
-    return members.values().stream()
-        .map(Member::voters)
-        .anyMatch(it -> it.isEmpty() || voters.isEmpty() || !Collections.disjoint(it, voters));
+    return members.containsKey(node)
+        || state.members().stream()
+            .map(GroupState.Member::report)
+            .anyMatch(GroupReport.of(status)::maySharePeersWith);
   }
 
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
@@ -366,7 +347,7 @@ final class Quorum {
             .filter(
                 it ->
                     it.isVoter()
-                        || !(it.id().isEmpty() || it.hasRole(EnumValues.RAFT_ROLE_OBSERVER)))
+                        || !(it.report.id().isEmpty() || it.report.role() == Role.OBSERVER))
             .map(each -> each.status.node())
             .toList();
 
@@ -435,19 +416,21 @@ final class Quorum {
     Node node = member.status.node();
     long since = member.firstWithoutLeader.end();
     long until = member.status.end();
-    List<ReceivedSpan> led =
-        current.stream().filter(it -> it.firstWithoutLeader == null).map(it -> it.status).toList();
     Statement lost = Sentence.LOST_LEADER.with(node, Duration.ofNanos(until - since));
-    List<Node> others = led.stream().map(ReceivedSpan::node).toList();
+    List<Node> others =
+        current.stream()
+            .filter(it -> it.firstWithoutLeader == null)
+            .map(it -> it.status.node())
+            .toList();
     report(
         new Detection(
             node.findingKey(KindNames.LOST_LEADER),
             Confidence.CERTAIN,
             since,
             until,
-            new QuorumFigures(nodes, led, this::votersIn)
-                .leader()
-                .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader))
+            state
+                .leader(others::contains)
+                .map(leader -> Sentence.OTHERS_HAVE_LEADER.with(lost, others, leader.name()))
                 .orElse(lost),
             List.of(member.firstWithoutLeader.ref())),
         now);

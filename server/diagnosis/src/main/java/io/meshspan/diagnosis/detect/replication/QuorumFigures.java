@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis.detect.replication;
 
-import static io.meshspan.model.names.AttributeNames.RAFT_LEADER_ID;
 import static io.meshspan.model.names.AttributeNames.RAFT_TERM;
 
 import io.meshspan.diagnosis.topology.node.Node;
@@ -10,6 +9,7 @@ import io.meshspan.diagnosis.vitals.ClusterReading;
 import io.meshspan.diagnosis.vitals.Figure;
 import io.meshspan.diagnosis.vitals.Figure.Level;
 import io.meshspan.diagnosis.vitals.Figure.Name;
+import io.meshspan.model.group.GroupState.Leader;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -30,14 +30,14 @@ record QuorumFigures(
    * @param isLeaderless whether it has had no leader for longer than an election takes
    * @param hasStopped whether a running node has stopped its server of this group
    */
-  List<Figure> read(boolean isLeaderless, Predicate<Node> hasStopped) {
+  List<Figure> read(Optional<Leader> elected, boolean isLeaderless, Predicate<Node> hasStopped) {
     if (statuses.isEmpty()) {
       return List.of(Figure.unknown(Name.VOTERS_UP), Figure.unknown(Name.LEADER));
     }
     Figure leader =
-        leader()
+        elected
             .filter(any -> !isLeaderless)
-            .map(Figure::leader)
+            .map(it -> Figure.leader(it.name()))
             .orElseGet(() -> Figure.noLeader(isLeaderless ? Level.OUTAGE : Level.ABNORMAL));
     return List.of(voters(Collections.max(statuses, LATEST), hasStopped), leader);
   }
@@ -61,18 +61,6 @@ record QuorumFigures(
         groups.get(0).type(),
         all.stream().flatMap(each -> each.nodes().stream()).distinct().toList(),
         List.of(voters, Figure.groupsWithLeader(led, groups.size(), Collections.max(leaders))));
-  }
-
-  /** The name of the leader of the latest term that has one. */
-  Optional<String> leader() {
-    return statuses.stream()
-        .filter(each -> !Brokers.nameIn(each.span(), RAFT_LEADER_ID).isEmpty())
-        .max(LATEST)
-        .map(
-            each -> {
-              String id = Brokers.nameIn(each.span(), RAFT_LEADER_ID);
-              return nodes.find(each.node(), id).map(Node::name).orElse(id);
-            });
   }
 
   /** A voter that sends no spans is neither up nor down. */

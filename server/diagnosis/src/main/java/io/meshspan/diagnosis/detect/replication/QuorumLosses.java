@@ -4,7 +4,6 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 import static io.meshspan.model.names.AttributeNames.RAFT_COMMIT_INDEX;
 import static io.meshspan.model.names.AttributeNames.RAFT_PROTOCOL;
-import static io.meshspan.model.names.AttributeNames.RAFT_ROLE;
 import static io.meshspan.model.names.AttributeNames.RAFT_TERM;
 
 import io.meshspan.diagnosis.finding.Confidence;
@@ -13,7 +12,7 @@ import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Sentence;
 import io.meshspan.diagnosis.report.Statement;
 import io.meshspan.diagnosis.topology.node.ReceivedSpan;
-import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.systems.TracedSystem.Consensus;
 import java.util.List;
@@ -43,7 +42,7 @@ final class QuorumLosses {
   void onStatus(ReceivedSpan status) {
     long term = status.count(RAFT_TERM);
     long waited = behind == null ? 0 : status.end() - behind.end();
-    if (!status.fields().text(RAFT_ROLE).equals(EnumValues.RAFT_ROLE_LEADER)) {
+    if (!GroupReport.of(status.span()).leads()) {
       hasWitness |=
           waited > CONFIRMED_AFTER / 2
               && term > behind.count(RAFT_TERM)

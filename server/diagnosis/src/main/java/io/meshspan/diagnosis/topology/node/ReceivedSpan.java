@@ -5,6 +5,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.model.Freshness;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.Span;
 import java.util.List;
@@ -15,26 +16,20 @@ import java.util.List;
  * @param at when it arrived, by the backend's clock
  */
 public record ReceivedSpan(Node node, Span span, long at) {
-  /** Allows for an exporter that sends every five seconds. */
-  private static final long MAX_AGE = 8 * SECOND;
-
-  /** A status counts for three batches of an exporter with OpenTelemetry's defaults. */
-  private static final long MAX_STATUS_AGE = 15 * SECOND;
-
   /** Whether it is recent, and from the node's running process. */
   public boolean isCurrent(long now) {
-    boolean isRecent = now - at <= MAX_AGE || node.isWatched();
+    boolean isRecent = !Freshness.BATCH.isStale(at, now) || node.isWatched();
     return isRecent && node.isSending(now) && at >= node.startedAt() - SECOND;
   }
 
   /** Like {@link #isCurrent}, but tolerates a late batch, so that a figure does not flicker. */
   public boolean isRecent(long now) {
-    return node.isUp() && (node.isWatched() || now - at <= MAX_STATUS_AGE);
+    return node.isUp() && (node.isWatched() || !Freshness.MEMBER.isStale(at, now));
   }
 
   /** Whether a span that arrives now is older than this one. Batches are not sorted. */
   public boolean isNewerThan(Span other, long now) {
-    return span.endEpochNanos() > other.endEpochNanos() && now - at <= MAX_AGE;
+    return span.endEpochNanos() > other.endEpochNanos() && !Freshness.BATCH.isStale(at, now);
   }
 
   /** Returns 0 if the attribute is absent. */

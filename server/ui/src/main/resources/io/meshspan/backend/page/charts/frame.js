@@ -7,6 +7,7 @@ import {clockTicks, shortTime} from '../model/time.js';
  * @typedef {object} Frame times are epoch milliseconds
  * @property {number} from @property {number} to
  * @property {number} readFrom the time before which there were too many spans to read
+ * @property {number} [maxSilence] a last span that is older does not describe the end
  * @property {string} colour of data without a state
  * @property {import('../model/incidents.js').Finding[]} findings
  * @property {string[]} [highlighted] in the chart of one finding: the curves that stand out from the others

@@ -6,7 +6,7 @@ import {GONE, linkName} from '../model/protocols.js';
 import {byName} from '../model/sums.js';
 
 /**
- * @typedef {{name: string, leader?: boolean, stopped?: boolean, isSilent?: boolean, roles?: string[]}} Node as /api/meshspan/nodes has it
+ * @typedef {{name: string, leader?: boolean, stopped?: boolean, silent?: boolean, roles?: string[]}} Node as /api/meshspan/nodes has it
  */
 
 const [WIDTH, HEIGHT] = [460, 320];
@@ -24,7 +24,7 @@ export function withState(heard, open) {
     roles: [],
     leader: false,
     stopped: false,
-    isSilent: false,
+    silent: false,
     ...heard.find(node => node.name === name),
     name,
     isGone: missed.includes(name),
@@ -90,12 +90,11 @@ export function meshMap(nodes, links, open, route = [], down = []) {
     ${lines}${nodes.map((node, index) => {
       const {x, y} = /** @type {{x: number, y: number}} */ (places.get(node.name));
       const office = node.leader ? 'leader' : node.roles.some(role => /^coordinator\b/.test(role)) ? 'coordinator' : '';
-      const leads = office && !node.fault && !node.stopped && !node.isSilent;
+      const leads = office && !node.fault && !node.stopped && !node.silent;
       const role =
-        node.fault.replace(/, .*/, ', …') ||
-        (node.stopped ? 'stopped' : node.isSilent ? 'silent' : leads ? office : '');
+        node.fault.replace(/, .*/, ', …') || (node.stopped ? 'stopped' : node.silent ? 'silent' : leads ? office : '');
       const side = y < HEIGHT / 2 - 1 ? -1 : 1;
-      return svg`<a href=${nodePath(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped || node.isSilent ? 'gone' : ''}">
+      return svg`<a href=${nodePath(node.name)} class="${leads ? 'leader' : ''} ${node.fault ? 'failure' : ''} ${node.isGone || node.stopped || node.silent ? 'gone' : ''}">
       <circle cx=${x} cy=${y} r="13"></circle><text class="sign" aria-hidden="true" x=${x} y=${y}>${node.isGone ? '×' : node.fault ? '!' : leads ? office[0].toUpperCase() : ''}</text>
       <text x=${x} y=${y + side * 25}>${labelOf(node.name, locals[index])}</text><text class="role" x=${x} y=${y + side * 40}>${role}</text></a>`;
     })}

@@ -2,20 +2,11 @@
 // The tables of consumer groups, and of one group's partitions, members and changes.
 import {html} from 'lit';
 import {clipped, longTable, stateCell, toned, when} from '../charts/tables.js';
-import {
-  groupPath,
-  groupsOf,
-  isSilent,
-  lagText,
-  lagTime,
-  memberName,
-  memberText,
-  topicPath,
-} from '../model/consumers.js';
+import {groupPath, groupsOf, lagText, lagTime, memberName, memberText, topicPath} from '../model/consumers.js';
 import {incidentPath, isHint} from '../model/incidents.js';
 import {isOpenAt} from '../model/protocols.js';
 import {tracePath} from '../model/route.js';
-import {figure, millis} from '../model/sums.js';
+import {figure, isStale, millis} from '../model/sums.js';
 import {badge} from '../parts/stats.js';
 
 /**
@@ -100,7 +91,7 @@ export function groupTable(title, {groups, groupCount}, frame, selection) {
     .toSorted((a, b) => Number(flagged.has(b.name)) - Number(flagged.has(a.name)))
     .map(group => [
       groupCell(group.name, frame, selection),
-      stateCell(isSilent(group, frame.to) ? ['No data', 'none'] : groupState(group), 'Stable'),
+      stateCell(isStale(group, frame.to) ? ['No data', 'none'] : groupState(group), 'Stable'),
       ...lagCells(group),
       figure(group.memberCount),
       figure(group.partitionCount),

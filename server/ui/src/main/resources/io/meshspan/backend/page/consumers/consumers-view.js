@@ -1,9 +1,9 @@
 // @ts-check
 // The consumer groups of each cluster, by how far they are behind.
 import {html} from 'lit';
-import {groupPath, groupsOf, isSilent, lagText} from '../model/consumers.js';
+import {groupPath, groupsOf, lagText} from '../model/consumers.js';
 import {concerns} from '../model/protocols.js';
-import {figure, millis, sum} from '../model/sums.js';
+import {figure, isStale, millis, sum} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {load, panels} from './lag-panels.js';
 
@@ -33,7 +33,7 @@ export const view = url => panelPage(PAGE, url);
  */
 function summary({clusters: [cluster]}, {mesh}, frame) {
   const {groups, groupCount, lastReportUnixNano} = cluster;
-  const current = groups.filter(group => !isSilent(group, millis(lastReportUnixNano)));
+  const current = groups.filter(group => !isStale(group, millis(lastReportUnixNano)));
   const active = current.filter(group => !group.inactive);
   const slowest = active.find(group => group.lagSeconds !== undefined);
   // The backend lists only the groups that are furthest behind.
@@ -41,7 +41,7 @@ function summary({clusters: [cluster]}, {mesh}, frame) {
     groups.length === groupCount ? figure(count) : count > 0 ? `≥ ${figure(count)}` : '–';
   const inState = (/** @type {string} */ state) => active.filter(group => group.state === state).length;
   return {
-    silentSince: isSilent(cluster, frame.to) ? lastReportUnixNano : undefined,
+    silentSince: isStale(cluster, frame.to) ? lastReportUnixNano : undefined,
     figures: [
       {label: 'Groups', value: figure(groupCount)},
       {label: 'Max lag', value: slowest ? lagText(slowest) : '–', href: slowest && groupPath(slowest.name, {mesh})},

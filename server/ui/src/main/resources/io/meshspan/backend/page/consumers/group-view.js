@@ -3,8 +3,8 @@
 import {html} from 'lit';
 import * as api from '../api.js';
 import {nodeLink} from '../charts/tables.js';
-import {groupsOf, isSilent, lagText, lagTime} from '../model/consumers.js';
-import {figure} from '../model/sums.js';
+import {groupsOf, lagText, lagTime} from '../model/consumers.js';
+import {figure, isStale} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
 import {groupState, topicLinks} from './consumer-tables.js';
@@ -64,7 +64,7 @@ function summary({clusters: [cluster], clients}, {mesh}, frame) {
   const hasIncident = frame.findings.some(finding => finding.until === null && groupsOf(finding).includes(group.name));
   return {
     state: groupState(group),
-    silentSince: isSilent(group, frame.to) ? group.lastReportUnixNano : undefined,
+    silentSince: isStale(group, frame.to) ? group.lastReportUnixNano : undefined,
     figures: [
       {label: 'Lag', value: lagText(group), tone: hasIncident ? 'bad' : ''},
       {label: 'Unread records', value: figure(group.lagRecords)},

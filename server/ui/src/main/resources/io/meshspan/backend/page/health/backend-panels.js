@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {table, toned} from '../charts/tables.js';
 import {notWatched, watched} from '../incidents/coverage.js';
-import {SILENT_MILLIS, total} from '../model/senders.js';
+import {total} from '../model/senders.js';
 import {byteSize, byName, counted, figure, millis} from '../model/sums.js';
 import {ago, duration} from '../model/time.js';
 import {stats} from '../parts/stats.js';
@@ -53,7 +53,7 @@ export function backendPanels(status, coverage) {
         'Exporters',
         figure(status.exporters.length),
         ['Process', 'Reported', '#Queued', 'Dropped'],
-        exporters(status.exporters),
+        exporters(status.exporters, millis(status.maxSilenceNano)),
       )}
       ${folded(
         'Queries',
@@ -118,10 +118,10 @@ const logRecords = counts =>
     .filter(([outcome]) => counts[outcome] > 0)
     .map(([outcome, label]) => [label, figure(counts[outcome])]);
 
-/** Those with losses first, and those that no longer report last. @param {import('../model/senders.js').Exporter[]} all */
-function exporters(all) {
+/** Those with losses first, and those that no longer report last. @param {import('../model/senders.js').Exporter[]} all @param {number} maxSilence */
+function exporters(all, maxSilence) {
   const rank = (/** @type {typeof all[number]} */ each) =>
-    (total(each.spansLost) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > SILENT_MILLIS);
+    (total(each.spansLost) ? 0 : 2) + Number(Date.now() - millis(each.reportedUnixNano) > maxSilence);
   return all
     .toSorted((a, b) => rank(a) - rank(b) || byName(a.node, b.node))
     .map(each => [

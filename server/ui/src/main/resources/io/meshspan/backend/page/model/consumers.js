@@ -2,7 +2,7 @@
 // The answer of /api/meshspan/consumers, and the findings of its groups.
 import {shortened} from './meshes.js';
 import {pathTo} from './route.js';
-import {groups, millis} from './sums.js';
+import {groups} from './sums.js';
 import {duration} from './time.js';
 
 /**
@@ -13,7 +13,7 @@ import {duration} from './time.js';
  * @property {boolean} lagEstimated @property {boolean} lagLowerBound
  * @property {number} [peakLagSeconds] @property {Step[]} [steps]
  * @typedef {Lag & {state: string, inactive: boolean, protocol?: string, coordinator: string, memberCount: number,
- *   partitionCount: number, topics: string[], idleSeconds?: number, lastReportUnixNano: string, traceId: string}} Group
+ *   partitionCount: number, topics: string[], idleSeconds?: number, lastReportUnixNano: string, staleAtUnixNano: string, traceId: string}} Group
  * @typedef {{name: string, host: string, number?: number}} Member
  * @typedef {Lag & {member?: Member, leader?: string, committedOffset?: number, endOffset?: number,
  *   atOpenTransaction: boolean}} Partition
@@ -27,19 +27,9 @@ import {duration} from './time.js';
  * @property {string} name @property {number} partitionCount @property {number} recordsPerSecond
  * @property {Array<{broker: string, partitionCount: number}>} leaders
  * @typedef {object} Cluster
- * @property {string} mesh @property {string} lastReportUnixNano @property {Topic[]} topics
+ * @property {string} mesh @property {string} lastReportUnixNano @property {string} staleAtUnixNano @property {Topic[]} topics
  * @property {number} topicCount @property {Group[]} groups @property {number} groupCount @property {Detail} [group]
  */
-
-/** Groups are reported every ten seconds, and by a watcher less often. */
-const SILENT_MILLIS = 40_000;
-
-/**
- * Whether the last report of a group or cluster is too old to describe a time.
- * @param {{lastReportUnixNano: string}} reported @param {number} time in epoch milliseconds
- */
-export const isSilent = ({lastReportUnixNano}, time) =>
-  Math.min(time, Date.now()) - millis(lastReportUnixNano) > SILENT_MILLIS;
 
 /** @param {string} name @param {Record<string, string>} [scope] */
 export const groupPath = (name, scope = {}) => pathTo('/group', {name, ...scope});

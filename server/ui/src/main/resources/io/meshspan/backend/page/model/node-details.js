@@ -4,7 +4,7 @@ import {concernsClient} from './cluster-services.js';
 import {localName} from './meshes.js';
 import {GONE, isOpenAt} from './protocols.js';
 import {affectedNodes} from './service-findings.js';
-import {byName, figure, millis} from './sums.js';
+import {byName, figure, isStale, millis} from './sums.js';
 import {duration} from './time.js';
 
 /**
@@ -27,15 +27,12 @@ import {duration} from './time.js';
  * @property {Array<{name: string, value: string, usual: string, peers: number, expected: boolean}>} differences
  * @property {Record<string, Record<string, string>>} values
  * @typedef {{name: string, names: string[], mesh: string, roles: string[], families: string[], stopped: boolean,
- *   service: string, version?: string, lastHeardUnixNano: string, reportsEvidence: boolean, events: ProcessEvent[],
+ *   service: string, version?: string, lastHeardUnixNano: string, staleAtUnixNano: string, reportsEvidence: boolean, events: ProcessEvent[],
  *   stalls: Stall[], resources: Resource[], shortages: Anomaly[], unwatched: string[], unusualCounters: Anomaly[],
  *   counters: Array<{title: string, figures: string}>, counterTrends: Trend[], settings: Settings,
  *   pauses: Point[], messages: Message[], readFromUnixNano?: string, partial: boolean, watched: boolean}} Node
  * @typedef {'Up' | 'Degraded' | 'Down' | 'Stopped' | 'No data'} State
  */
-
-/** The agent reports resources every 30 s, so a node that is up has sent something within two such periods. */
-const SILENT_MILLIS = 65_000;
 
 /** A limit this many times above the peak would flatten the curve, so it is only written. */
 const FAR_LIMIT = 5;
@@ -88,7 +85,7 @@ export function findingsAsClient(findings, node, clusters, registry) {
 export function stateOf(node, own, faults, end) {
   if (own.some(each => isOpenAt(each, end) && [...GONE, 'failed-start'].includes(each.kind))) return 'Down';
   if (node.stopped) return 'Stopped';
-  if (Math.min(end, Date.now()) - millis(lastSeen(node)) > SILENT_MILLIS) return 'No data';
+  if (isStale(node, end)) return 'No data';
   return faults.some(each => isOpenAt(each, end)) ? 'Degraded' : 'Up';
 }
 

@@ -25,7 +25,7 @@ import {tracePath} from './route.js';
  * @property {string} name @property {string} [leader] @property {string} [problem] @property {Timing} [commits]
  * @property {number} slowCount @property {Commit} [longest]
  * @typedef {object} Cluster
- * @property {string} mesh @property {string} [lastReportUnixNano] @property {Problem[]} problems
+ * @property {string} mesh @property {string} [lastReportUnixNano] @property {string} staleAtUnixNano @property {Problem[]} problems
  * @property {Array<Record<string, number>>} counts @property {Broker[]} brokers @property {Fetches} fetches
  * @property {Array<{name: string, partitionCount: number, commits?: Timing, slowCount: number}>} topics
  * @property {number} topicCount @property {Partition[]} partitions @property {number} partitionCount
@@ -102,17 +102,6 @@ export function readClusters(answer) {
     timeOf: (/** @type {number} */ step) => start + (step + 0.5) * length,
   }));
 }
-
-/** After this time without any report, the last one may not describe the present. */
-const STALE_MILLIS = 30_000;
-
-/**
- * Whether all nodes fell silent well before a time.
- * @param {{lastReportUnixNano?: string, brokers?: Broker[]}} cluster @param {number} time in epoch milliseconds
- */
-export const isStale = ({lastReportUnixNano = '0', brokers = []}, time) =>
-  Math.min(time, Date.now()) - millis(lastReportUnixNano) >
-  STALE_MILLIS + 1000 * Math.max(0, ...brokers.map(broker => broker.watcherPeriodSeconds ?? 0));
 
 /** @param {BrokerEvent} event */
 export const isSlowIo = event => event.kind.startsWith('slow_');

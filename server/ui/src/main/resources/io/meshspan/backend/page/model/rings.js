@@ -20,7 +20,7 @@ import {byName, epochNanos, millis} from './sums.js';
  * @property {string} [waitNano] @property {string} [hintAgeNano] @property {string} [hintWindowNano]
  * @property {string} [clockLeadNano]
  * @typedef {object} Ring
- * @property {string} mesh @property {string} lastReportUnixNano @property {string} summary
+ * @property {string} mesh @property {string} lastReportUnixNano @property {string} staleAtUnixNano @property {string} summary
  * @property {RingNode[]} nodes @property {Problem[]} problems @property {Relation[]} relations
  * @property {Array<{step: number, atUnixNano: string, kind: string, sentence: string}>} history
  * @property {(step: number) => number} startOf a step, in epoch milliseconds

@@ -30,6 +30,12 @@ export const millis = nanos => Number(nanos) / 1e6;
 /** @param {number} time in epoch milliseconds */
 export const epochNanos = time => BigInt(Math.round(time)) * 1_000_000n;
 
+/**
+ * Whether the last report of a cluster, group or node is too old to describe a time. The server sets the limit.
+ * @param {{staleAtUnixNano: string}} reported @param {number} time in epoch milliseconds
+ */
+export const isStale = ({staleAtUnixNano}, time) => Math.min(time, Date.now()) > millis(staleAtUnixNano);
+
 /** Compares names with their numbers: node-2 before node-10. */
 export const byName = new Intl.Collator('en', {numeric: true}).compare;
 

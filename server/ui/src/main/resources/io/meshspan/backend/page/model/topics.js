@@ -7,7 +7,7 @@ import {nodesOf} from './service-findings.js';
 /**
  * @typedef {import('./incidents.js').Finding} Finding
  * @typedef {import('./consumers.js').Lag & {state: string, inactive: boolean, memberCount: number,
- *   lastReportUnixNano: string}} Reader
+ *   lastReportUnixNano: string, staleAtUnixNano: string}} Reader
  * @typedef {object} Partition
  * @property {string} name @property {string} state @property {string} [lastReportUnixNano] @property {string} [traceId]
  * @property {string} [leader] @property {string[]} [replicas] @property {string[]} [inSync]
@@ -18,7 +18,7 @@ import {nodesOf} from './service-findings.js';
  * @property {number} readerCount @property {Reader} [slowestReader]
  * @property {Partition[]} [partitions] @property {Reader[]} [readers]
  * @typedef {object} Cluster
- * @property {string} mesh @property {string} lastReportUnixNano @property {number} offlineCount
+ * @property {string} mesh @property {string} lastReportUnixNano @property {string} staleAtUnixNano @property {number} offlineCount
  * @property {number} topicCount @property {Topic[]} topics
  */
 

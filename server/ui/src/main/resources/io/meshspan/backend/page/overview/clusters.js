@@ -7,9 +7,9 @@ import {isHint} from '../model/incidents.js';
 import {meshesOf} from '../model/meshes.js';
 import {readTopics} from '../model/producers.js';
 import {isOpenAt} from '../model/protocols.js';
-import {isStale, readClusters} from '../model/replication.js';
+import {readClusters} from '../model/replication.js';
 import {pathTo} from '../model/route.js';
-import {millis, readSpans} from '../model/sums.js';
+import {isStale, millis, readSpans} from '../model/sums.js';
 import {clusterPanels} from './cluster-panel.js';
 
 /** @typedef {import('../model/incidents.js').Finding} Finding */

@@ -27,7 +27,7 @@ export function nodeTable(nodes) {
                 <td class="small">
                   ${node.fault
                     ? html`<strong class="error">${node.fault}</strong> `
-                    : node.stopped || node.isSilent
+                    : node.stopped || node.silent
                       ? html`<strong>${node.stopped ? 'stopped' : 'silent'}</strong> `
                       : ''}
                   <span class="muted">${rolesOf(node)}</span>
@@ -43,9 +43,9 @@ export function nodeTable(nodes) {
       : ''}`;
 }
 
-/** A node that is gone leads nothing, whatever it reported last. @param {{roles: string[], isGone: boolean, stopped: boolean, isSilent: boolean}} node */
-const rolesOf = ({roles, isGone, stopped, isSilent}) =>
-  roles.length > 0 && (isGone || stopped || isSilent)
+/** A node that is gone leads nothing, whatever it reported last. @param {{roles: string[], isGone: boolean, stopped: boolean, silent: boolean}} node */
+const rolesOf = ({roles, isGone, stopped, silent}) =>
+  roles.length > 0 && (isGone || stopped || silent)
     ? `last role: ${roles.map(role => role.replace(/, leads .*/, '')).join(' · ')}`
     : roles.join(' · ');
 

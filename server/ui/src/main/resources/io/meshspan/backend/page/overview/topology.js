@@ -7,10 +7,9 @@ import {isHint} from '../model/incidents.js';
 import {findingsAmong, meshesOf, namingAmong} from '../model/meshes.js';
 import {isOpenAt} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
-import {counted, groups, millis} from '../model/sums.js';
+import {counted, millis} from '../model/sums.js';
 import {shortTime} from '../model/time.js';
 import {clustersOf} from './clusters.js';
-import {historiesOf, leaderLinks} from './leader-links.js';
 import {nodeTable} from './tables.js';
 
 /** A day would add every pod that a deployment has replaced: thousands in a large installation. */
@@ -19,13 +18,17 @@ const NODES_NANOS = 3_600_000_000_000n;
 /** Enough for every busy link to carry a call. */
 const CALLS_NANOS = 20_000_000_000n;
 
-const FAMILIES_WITH_HEARTBEATS = ['raft', 'replication'];
-
 /** Services also send mesh's and runtime's spans, and those of libraries such as a ledger's client. */
-const FAMILIES_OF_MEMBERS = [...FAMILIES_WITH_HEARTBEATS, 'consumer_group', 'crdt', 'fl'];
+const FAMILIES_OF_MEMBERS = ['raft', 'replication', 'consumer_group', 'crdt', 'fl'];
 
-/** Such a member sends a span every few seconds, and exporters add a similar delay. */
-const SILENT_MILLIS = 30_000;
+/** The pages that show how roles changed. */
+const HISTORIES = [
+  {role: /^\w+ (leader|follower|candidate)\b/, path: '/protocols/raft', text: 'Leaders over time'},
+  {role: /^(coordinator|member)\b/, path: '/protocols/mesh', text: 'Coordinator and members over time'},
+];
+
+/** @param {Array<{roles: string[]}>} nodes */
+const historiesOf = nodes => HISTORIES.filter(({role}) => nodes.some(node => node.roles.some(each => role.test(each))));
 
 /** @param {Record<string, string>} range for links to other views @param {api.Scope} time @param {AbortSignal} signal */
 export async function loadTopology(range, time, signal) {
@@ -35,11 +38,16 @@ export async function loadTopology(range, time, signal) {
     loadNodes(time, signal),
     api.within('sums', {name: 'mesh.message_forward', by: 'mesh.next_hop.id', spans: 2000}, time, signal),
   ]);
-  const [links, toLeaders, clusters] = await Promise.all([
+  const [links, clusters] = await Promise.all([
     linksOf(nodes, messages.series, time, signal),
-    leaderLinks(nodes, messages.series, time, signal),
     clustersOf({nodes, findings, registry, range}, time, signal),
   ]);
+  // Brokers have a picture of their own, and a mesh that forwards messages has real links.
+  const drawn = meshesOf([...messages.series, ...nodes.filter(node => node.families.includes('replication'))]);
+  const nameOf = namingAmong(meshesOf(nodes));
+  const toLeaders = nodes
+    .filter(node => !drawn.includes(node.mesh))
+    .flatMap(({name, mesh, follows}) => follows.map((/** @type {string} */ leader) => [name, nameOf(leader, mesh)]));
   const open = findingsAmong(findings, meshesOf(nodes)).filter(
     finding => isOpenAt(finding, millis(time.end)) && !isHint(finding),
   );
@@ -48,14 +56,6 @@ export async function loadTopology(range, time, signal) {
     ({name, roles, families}) =>
       roles.length > 0 || peers.has(name) || FAMILIES_OF_MEMBERS.some(each => families.includes(each)),
   );
-  const talkers = nodes.filter(
-    ({name, families}) => peers.has(name) || FAMILIES_WITH_HEARTBEATS.some(each => families.includes(each)),
-  );
-  for (const cluster of groups(talkers, node => node.mesh).values()) {
-    const newest = Math.max(...cluster.map(node => millis(node.lastHeardUnixNano)));
-    for (const node of cluster)
-      node.isSilent = !node.stopped && newest - millis(node.lastHeardUnixNano) > SILENT_MILLIS;
-  }
   return {
     nodes: withState(nodes, open),
     members: members.map(node => node.name),

@@ -5,9 +5,6 @@ import {timeOfDay} from '../charts/frame.js';
 import {byName, groups, last} from '../model/sums.js';
 import {stats} from '../parts/stats.js';
 
-/** Longer than a busy protocol is quiet, and than exporters wait with a batch. */
-const STALE_MILLIS = 60_000;
-
 const MOST_NAMES = 3;
 
 /** The end of the time range, or the present. @param {import('../charts/frame.js').Frame} frame */
@@ -28,7 +25,7 @@ export const keyFigures = (sources, evidence, figuresOf) => ({
   draw(frame) {
     const figures = figuresOf(frame).filter(Boolean);
     const newest = newestOf(evidence);
-    const isStale = evidence.length > 0 && endOf(frame) - newest > STALE_MILLIS;
+    const isStale = evidence.length > 0 && endOf(frame) - newest > (frame.maxSilence ?? Infinity);
     return (
       figures.length > 0 &&
       html`${stats(figures)}

@@ -2,22 +2,56 @@
 // A chart for each group, with a lane for each node in the color of the leader that it names.
 import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
-import {disputedSteps, reportsOf, silencesOf} from '../model/leaders.js';
-import {byName, counted, groups} from '../model/sums.js';
+import {localName} from '../model/meshes.js';
+import {tracePath} from '../model/route.js';
+import {stylesOf} from '../model/series-colors.js';
+import {byName, counted, groups, millis} from '../model/sums.js';
 
 /**
- * @typedef {import('../model/leaders.js').Report} Report
+ * @typedef {{node: string, silent: boolean, lag: number, periods: any[], positions: any[]}} Member
+ * @typedef {{name: string, periodic: boolean, leader?: string, term?: number, protocol?: string, members: Member[],
+ *   sides: Array<{leader: string, nodes: string[]}>, lastReportUnixNano: string}} Group of /api/meshspan/groups
+ * @typedef {{node: string, from: number, to: number, href: string, state: string, leader: string, leads: boolean,
+ *   colour: string, size: number, term?: number, protocol?: string}} Period
  * @typedef {import('../charts/lanes.js').Item} Item
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
 const MOST_CHARTS = 6;
 const MOST_LINKS = 50;
+
+/** Its last part is enough to tell groups apart. */
+const UUID = /^(?:[\da-f]+-){4}([\da-f]{12})$/i;
 const BAR = {alpha: 1, isRound: false, isHollow: false};
+
+/** @param {Group[]} all */
+export const lastReports = all => all.map(group => ({at: millis(group.lastReportUnixNano)}));
+
+/** @param {Period} period */
+const isReported = period => period.state !== 'silent';
+
+/** @param {Group} group @returns {Period[]} */
+function periodsOf(group) {
+  const all = group.members.flatMap(({node, periods}) => periods.map(period => ({...period, node})));
+  const styles = stylesOf(
+    all.flatMap(period => period.leader ?? []),
+    false,
+  );
+  return all.map(({fromUnixNano, toUnixNano, traceId, leader = '', ...period}) => ({
+    ...period,
+    from: millis(fromUnixNano),
+    to: millis(toUnixNano),
+    href: traceId ? tracePath(traceId) : '',
+    leader,
+    leads: leader === period.node,
+    colour: styles.get(leader)?.colour ?? '',
+    protocol: group.protocol,
+  }));
+}
 
 /**
  * A leader has a tall bar, and its followers thin ones.
- * @param {Report} report with a leader @param {string} role @returns {Pick<Item, 'tone' | 'state' | 'symbol' | 'legend'>}
+ * @param {Period} period with a leader @param {string} role @returns {Pick<Item, 'tone' | 'state' | 'symbol' | 'legend'>}
  */
 export const sideOf = ({leads, leader, colour}, role) => ({
   tone: leads ? 'strong' : 'usual',
@@ -27,37 +61,40 @@ export const sideOf = ({leads, leader, colour}, role) => ({
 });
 
 /**
- * Groups whose nodes disagree come first. The others beyond a limit are links.
+ * Groups whose leader has changed or was missing come first. The others beyond a limit are links.
  * @param {Omit<Panel, 'draw'>} panel
  * @param {object} content
  * @param {string} content.key the attribute with a group's ID
- * @param {import('../model/sums.js').Cell[]} content.cells statuses or views
- * @param {(reports: Report[]) => Item[]} content.itemsOf of one group
+ * @param {Group[]} content.all
+ * @param {(periods: Period[]) => Item[]} content.itemsOf of one group
  * @param {Array<Item & {group: string}>} [content.others] what the lanes show besides
  * @param {import('./panel-page.js').Selection['pathWith']} pathWith
  * @returns {Panel[]} at least one
  */
-export function leaderPanels(panel, {key, cells, itemsOf, others = []}, pathWith) {
-  const [byGroup, besides] = [groups(cells, cell => cell.by[key] ?? ''), groups(others, item => item.group)];
-  const all = [...new Set([...byGroup.keys(), ...besides.keys()])]
-    .map(name => {
-      const reports = reportsOf(byGroup.get(name) ?? []);
-      return {name, reports, disputed: disputedSteps(reports)};
-    })
-    .sort((a, b) => Number(b.disputed > 1) - Number(a.disputed > 1) || byName(a.name, b.name));
+export function leaderPanels(panel, {key, all: reported, itemsOf, others = []}, pathWith) {
+  const besides = groups(others, item => item.group);
+  const all = [
+    ...reported.map(group => ({name: group.name, periods: periodsOf(group)})).filter(each => each.periods.length > 0),
+    ...[...besides.keys()].map(name => ({name, periods: []})),
+  ]
+    .filter(
+      (each, index, found) => each.periods.length > 0 || found.findIndex(({name}) => name === each.name) === index,
+    )
+    .map(each => ({...each, isSteady: groups(each.periods.filter(isReported), period => period.leader).size < 2}))
+    .sort((a, b) => Number(a.isSteady) - Number(b.isSteady) || byName(a.name, b.name));
   if (all.length === 0) return [{...panel, draw: () => null}];
   const hidden = all.slice(MOST_CHARTS).map(({name}) => name);
   const link = (/** @type {string} */ name) =>
     html`<a href=${pathWith({filter: `{ span.${key} = ${JSON.stringify(name)} }`})}>${name}</a> `;
-  return all.slice(0, MOST_CHARTS).map(({name, reports}, index) => ({
+  return all.slice(0, MOST_CHARTS).map(({name, periods}, index) => ({
     ...panel,
-    title: all.length > 1 && name ? `${panel.title} of ${name}` : panel.title,
+    title: all.length > 1 && name ? `${panel.title} of ${name.replace(UUID, '$1')}` : panel.title,
     draw(frame, title) {
-      const silences = silencesOf(reports, Math.min(frame.to, Date.now())).map(silence);
-      const items = [...itemsOf(reports), ...silences, ...(besides.get(name) ?? [])];
+      const silences = periods.filter(period => !isReported(period)).map(silence);
+      const items = [...itemsOf(periods.filter(isReported)), ...silences, ...(besides.get(name) ?? [])];
       const chart = lanes(title, items, {
         ...frame,
-        findings: all.length > 1 ? ofGroup(frame.findings, name) : frame.findings,
+        findings: (all.length > 1 ? ofGroup(frame.findings, name) : frame.findings).map(onCulprits),
       });
       return index === MOST_CHARTS - 1 && hidden.length > 0
         ? html`${chart}
@@ -78,10 +115,23 @@ const ofGroup = (findings, name) =>
     return group.names.includes(name) ? [{...finding, about: [{...group, type: 'mesh'}]}] : [];
   });
 
-/** It is no fault by itself: the node may have been stopped. @param {import('../model/sums.js').Cell} cell @returns {Item} */
-const silence = cell => ({
-  ...cell,
-  lane: cell.node,
+/**
+ * The replicas whose state differs from the majority's. The evidence has a span of each side, the largest first.
+ * @param {import('../model/incidents.js').Finding} finding
+ */
+export const divergedIn = ({kind, evidence, mesh}) =>
+  kind === 'diverged-replica' ? evidence.slice(1).map(({node}) => localName(node, mesh)) : [];
+
+/** @param {import('../model/incidents.js').Finding} finding */
+function onCulprits(finding) {
+  const names = divergedIn(finding);
+  return names.length > 0 ? {...finding, subjects: names, about: [{type: 'node', names}]} : finding;
+}
+
+/** It is no fault by itself: the node may have been stopped. @param {Period} period @returns {Item} */
+const silence = period => ({
+  ...period,
+  lane: period.node,
   tone: 'usual',
   state: 'not reporting',
   caption: 'not reporting',

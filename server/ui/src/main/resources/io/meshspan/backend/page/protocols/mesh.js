@@ -7,7 +7,7 @@ import {isOpenAt, linkName} from '../model/protocols.js';
 import {byName, counted, figure, groups, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {culprits, keyFigures} from './key-figures.js';
-import {leaderPanels, sideOf} from './leader-lanes.js';
+import {lastReports, leaderPanels, sideOf} from './leader-lanes.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -32,12 +32,7 @@ export const sources = {
   },
   failures: {q: '{ name = "mesh.message_forward" && status = error }', limit: 30},
   statuses: {name: ['raft.status', 'replication.status', 'replication.ring_status'], shortestStep: 2000},
-  views: {
-    name: ['mesh.view'],
-    by: ['mesh.group.id', 'mesh.coordinator.id', 'mesh.member.id'],
-    value: ['mesh.members'],
-    shortestStep: 2000,
-  },
+  views: {family: 'mesh'},
   pauses: {q: '{ name = "mesh.node_pause" }', limit: 200},
 };
 
@@ -45,7 +40,7 @@ export const sources = {
 const TONES = {down: 'failure', lossy: 'warning', slow: 'warning'};
 
 /**
- * @param {Record<'messages' | 'routes' | 'statuses' | 'views', Cell[]> & Record<'processes' | 'failures' | 'pauses', Span[]> & {changes: State[]}} data
+ * @param {Record<'messages' | 'routes' | 'statuses', Cell[]> & {views: import('./leader-lanes.js').Group[]} & Record<'processes' | 'failures' | 'pauses', Span[]> & {changes: State[]}} data
  * @param {import('./panel-page.js').Selection<typeof parameters>} selection @returns {Panel[]}
  */
 export function panels({messages, changes, processes, routes, failures, statuses, views, pauses}, {route, pathWith}) {
@@ -84,7 +79,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
     },
   };
   return [
-    keyFigures(['changes', 'messages'], [...messages, ...changes, ...statuses, ...views], () => {
+    keyFigures(['changes', 'messages'], [...messages, ...changes, ...statuses, ...lastReports(views)], () => {
       // An attempt without a route has no next hop.
       const total = sum(messages, cell => (cell.by['mesh.next_hop.id'] ? cell.count : cell.errors));
       const failed = sum(messages, cell => cell.errors);
@@ -112,7 +107,7 @@ export function panels({messages, changes, processes, routes, failures, statuses
     },
     ...leaderPanels(
       {title: 'Coordinator and members', source: 'views', shows: ['split-brain']},
-      {key: 'mesh.group.id', cells: views, itemsOf: memberships},
+      {key: 'mesh.group.id', all: views, itemsOf: memberships},
       pathWith,
     ),
     {
@@ -198,13 +193,13 @@ const activity = cell => ({
   state: cell.errors > 0 ? 'delivery failed' : 'active',
 });
 
-/** @param {import('../model/leaders.js').Report[]} views of one group @returns {Item[]} */
+/** @param {import('./leader-lanes.js').Period[]} views of one group @returns {Item[]} */
 function memberships(views) {
   /** @type {Map<string, {leader: string, members: string, caption: string}>} */
   const previous = new Map();
   return views.map(view => {
-    const {node, leader, leads} = view;
-    const members = counted(view.values['mesh.members']?.last ?? 0, 'member');
+    const {node, leader, leads, size} = view;
+    const members = counted(size, 'member');
     /** @type {ReturnType<typeof sideOf>} */
     const side = leader ? sideOf(view, leads ? 'coordinator' : 'member') : {tone: 'warning', state: 'no coordinator'};
     const whole = `${leads ? side.state : (side.legend ?? side.state)}, ${members}`;

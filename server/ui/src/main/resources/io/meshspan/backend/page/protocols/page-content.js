@@ -29,14 +29,14 @@ const meshesIn = (data = {}) => meshesOf(Object.values(data).flatMap(({items}) =
  * Splits the data by cluster, the worst first. The main part decides which clusters there are, or else a folded one.
  * @param {Page} page @param {Array<Data | undefined>} loaded by part
  * @param {import('../model/incidents.js').Finding[]} all
- * @param {import('./panel-page.js').Selection} selection @param {{from: number, to: number}} time
+ * @param {import('./panel-page.js').Selection} selection @param {{from: number, to: number, maxSilence?: number}} time
  */
-export function arrange(page, loaded, all, selection, {from, to}) {
+export function arrange(page, loaded, all, selection, {from, to, maxSilence}) {
   /** @type {Data} */
   const data = Object.assign({}, ...loaded);
   const ofMain = meshesIn(loaded[0]);
   const meshes = ofMain.length > 0 || !loaded[0] ? ofMain : meshesIn(loaded[page.parts.findIndex(part => part.fold)]);
-  const frame = {from, to, readFrom: 0, colour: 'series', findings: []};
+  const frame = {from, to, maxSilence, readFrom: 0, colour: 'series', findings: []};
   const findings = all.filter(
     each =>
       Date.parse(each.since) <= to &&

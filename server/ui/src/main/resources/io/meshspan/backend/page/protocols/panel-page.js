@@ -107,9 +107,11 @@ class PanelPage extends LitElement {
       async signal => {
         loadedAt = Date.now();
         const {page, state} = this;
-        const scope = {...stored(interval(state, Date.now()), await this.backendStatus()), mesh: state.mesh};
+        const status = await this.backendStatus();
+        const scope = {...stored(interval(state, Date.now()), status), mesh: state.mesh};
         const [data, registry] = await Promise.all([page.parts[index].load(state, scope, signal), api.registry()]);
-        return {data, state, registry, from: millis(scope.start), to: millis(scope.end)};
+        const maxSilence = millis(status.maxSilenceNano);
+        return {data, state, registry, from: millis(scope.start), to: millis(scope.end), maxSilence};
       },
       () => this.refreshes && this.isOpen(index) && Date.now() - loadedAt > (this.page.parts[index].refreshMillis ?? 0),
     );

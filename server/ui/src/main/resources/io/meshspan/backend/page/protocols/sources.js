@@ -6,7 +6,7 @@ import {epochNanos, millis, readSpans, readStates, readSums} from '../model/sums
 
 /**
  * @typedef {{name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number, lookback?: string}
- *   | {q: string, limit: number, lookbackMillis?: number} | {service: string} | {state: string}} Source
+ *   | {q: string, limit: number, lookbackMillis?: number} | {service: string} | {state: string} | {family: string}} Source
  *   shortestStep: in milliseconds, for spans that come at intervals. A state ignores the filter, and so do spans with
  *   a lookback
  * @typedef {object} Loaded
@@ -41,6 +41,13 @@ async function load(source, scope, signal) {
   if ('state' in source) {
     const answer = await api.within('state', {of: source.state}, scope, signal);
     return loadedFrom(readStates(answer), answer);
+  }
+  if ('family' in source) {
+    const answer = await api.within('groups', source, scope, signal);
+    return loadedFrom(
+      answer.groups.map((/** @type {any} */ group) => ({...group, node: ''})),
+      answer,
+    );
   }
   if ('q' in source) {
     const {q, limit, filter, lookbackMillis = 0} = source;

@@ -3,9 +3,9 @@
 import {html} from 'lit';
 import {clipped, longTable, nodeLink, stateCell, table, toned, when} from '../charts/tables.js';
 import {groupCell, groupState} from '../consumers/consumer-tables.js';
-import {groupPath, isSilent, lagText, topicPath} from '../model/consumers.js';
+import {groupPath, lagText, topicPath} from '../model/consumers.js';
 import {servicePath, tracePath} from '../model/route.js';
-import {figure, millis} from '../model/sums.js';
+import {figure, isStale, millis} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {labelOf} from '../model/topics.js';
 
@@ -27,7 +27,7 @@ const stateNow = (state, isStale) => (isStale && state !== 'offline' ? 'silent' 
 
 /** The lag of a topic's slowest reader, which opens that group. @param {Topic} topic @param {Frame} frame @param {string} mesh */
 export const maxLag = ({slowestReader: reader}, frame, mesh) =>
-  reader && !isSilent(reader, frame.to)
+  reader && !isStale(reader, frame.to)
     ? html`<a href=${groupPath(reader.name, {mesh})} title=${reader.name}>${lagText(reader)}</a>`
     : '–';
 
@@ -36,7 +36,7 @@ export function topicTable(title, cluster, frame, selection) {
   const {mesh} = selection;
   const rows = cluster.topics.map(topic => [
     clipped(topic.name, topicPath(topic.name, {mesh})),
-    stateCell(labelOf(stateNow(topic.state, isSilent(cluster, frame.to)))),
+    stateCell(labelOf(stateNow(topic.state, isStale(cluster, frame.to)))),
     figure(topic.partitionCount),
     figure(topic.replicationFactor),
     toned(topic.underReplicatedCount ? 'warning' : 'usual', figure(topic.underReplicatedCount)),
@@ -62,7 +62,7 @@ export function partitionTable(title, cluster, frame, selection) {
   const [{partitions = [], partitionCount}] = cluster.topics;
   const rows = partitions.map(each => {
     const {name, leader, replicas, inSync, lastReportUnixNano, traceId} = each;
-    const state = stateNow(each.state, isSilent(cluster, frame.to));
+    const state = stateNow(each.state, isStale(cluster, frame.to));
     const isCurrent = leader !== undefined && state !== 'silent' && state !== 'offline';
     const isOut = (/** @type {string} */ broker) => isCurrent && inSync && !inSync.includes(broker);
     return [
@@ -99,7 +99,7 @@ export function partitionTable(title, cluster, frame, selection) {
 export function readerTable(title, {topics: [{readers = [], readerCount}]}, frame, selection) {
   const rows = readers.map(reader => [
     groupCell(reader.name, frame, selection),
-    stateCell(isSilent(reader, frame.to) ? ['No data', 'none'] : groupState(reader), 'Stable'),
+    stateCell(isStale(reader, frame.to) ? ['No data', 'none'] : groupState(reader), 'Stable'),
     lagText(reader),
     figure(reader.lagRecords),
     figure(reader.memberCount),

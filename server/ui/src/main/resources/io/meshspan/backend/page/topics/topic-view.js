@@ -3,8 +3,8 @@
 import {html} from 'lit';
 import * as api from '../api.js';
 import {loadReplication, topicPanels} from '../brokers/broker-panels.js';
-import {isSilent, topicPath} from '../model/consumers.js';
-import {figure, sum} from '../model/sums.js';
+import {topicPath} from '../model/consumers.js';
+import {figure, isStale, sum} from '../model/sums.js';
 import {affects, labelOf} from '../model/topics.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
@@ -110,7 +110,7 @@ function summary({topics: [cluster] = []}, {name, mesh}, frame) {
   const offline = partitions.filter(({state}) => state === 'offline').length;
   return {
     state: labelOf(topic.state),
-    silentSince: isSilent(cluster, frame.to) ? cluster.lastReportUnixNano : undefined,
+    silentSince: isStale(cluster, frame.to) ? cluster.lastReportUnixNano : undefined,
     figures: [
       topic.name === name
         ? {label: 'Partitions', value: figure(partitionCount)}

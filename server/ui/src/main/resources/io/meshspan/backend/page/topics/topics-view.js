@@ -2,9 +2,8 @@
 // The topics of each cluster, the worst first.
 import {html} from 'lit';
 import * as api from '../api.js';
-import {isSilent} from '../model/consumers.js';
 import {pathTo} from '../model/route.js';
-import {figure, sum} from '../model/sums.js';
+import {figure, isStale, sum} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
 import {loadedFrom} from '../protocols/sources.js';
 import {topicTable} from './topic-tables.js';
@@ -71,7 +70,7 @@ function summary({topics: [cluster]}, {mesh}, frame) {
     return `${isCut || known.length < topics.length ? '≥ ' : ''}${figure(sum(known, numberOf))}`;
   };
   return {
-    silentSince: isSilent(cluster, frame.to) ? lastReportUnixNano : undefined,
+    silentSince: isStale(cluster, frame.to) ? lastReportUnixNano : undefined,
     figures: [
       {label: 'Topics', value: figure(topicCount)},
       {label: 'Partitions', value: total(topic => topic.partitionCount)},
