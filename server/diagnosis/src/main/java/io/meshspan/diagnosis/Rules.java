@@ -313,7 +313,7 @@ final class Rules {
     recent.prefetch(batch);
     for (Span span : withKinds(batch, now)) {
       try {
-        observe(requests.withLoggedException(span), now);
+        observe(services().withRoute(requests.withLoggedException(span)), now);
       } catch (RuntimeException | Error e) {
         ofNodes.failed(e, now);
       }

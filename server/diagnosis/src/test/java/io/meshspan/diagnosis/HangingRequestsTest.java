@@ -11,35 +11,52 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class HangingRequestsTest {
-  private static final String ROUTE = "POST /mail";
   private static final String OPEN = "hanging-requests store open";
 
   private final Jvms jvms = Jvms.ofReplicas();
   private final Scene unsent = new Scene();
 
+  private String name = "POST /mail";
+
   @TempDir Path data;
 
   private void serves(String node, int from, int to) {
     for (int at = from; at < to; at++) {
-      jvms.scene.span(node, ROUTE, at).as(SpanKind.SERVER).lasting(0.02).add();
+      jvms.scene
+          .span(node, name, at)
+          .as(SpanKind.SERVER)
+          .with("url.path", "/mail")
+          .lasting(0.02)
+          .add();
     }
   }
 
   /** Five requests hang, and are reported whenever their age has doubled. */
   private void hangs(String node, int from, int to) {
     for (int at = from; at < from + 5; at++) {
-      Span request = unsent.span(node, ROUTE, at).add();
+      Span request = unsent.span(node, name, at).add();
       for (int age = 10; at + age < to; age *= 2) {
         jvms.scene
             .span(node, "runtime.open_span", at + age)
             .lasting(0)
             .below(request)
-            .with("runtime.span.name", ROUTE)
+            .with("runtime.span.name", name)
             .with("runtime.span.age", age)
             .activity("socket", at, age, "", "shop.Mailer.send")
             .add();
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST", "POST /*"})
+  void aRequestWithoutARouteIsComparedWithTheRoutesOfItsMethod(String spanName) {
+    name = spanName;
+    jvms.run("store-1", 0, 200);
+    serves("store-1", 2, 100);
+    hangs("store-1", 100, 200);
+
+    assertThat(new LiveBackend(jvms.scene.spans()).runUntil(150).states()).containsExactly(OPEN);
   }
 
   @Test

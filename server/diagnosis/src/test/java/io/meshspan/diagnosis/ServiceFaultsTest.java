@@ -203,6 +203,18 @@ final class ServiceFaultsTest {
         .isEqualTo("maps.example fails 100 % of the calls from web: `HTTP 503`; baseline 0 %.");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Unavailable, unanswered-calls",
+    "SERVER_TIMEOUT, unanswered-calls",
+    "internal, failing-dependency"
+  })
+  void anRpcCodeSaysHowAnOutsideServerFails(String code, String kind) {
+    shop.fail(Shop.MAPS, draft -> draft.with("rpc.status_code", code), DURING);
+
+    assertThat(cause(kind + " maps.example").report().sentence()).containsIgnoringCase(code);
+  }
+
   @Test
   void aClientThatFailsBeforeItSendsIsBlamedAndNotItsServer() {
     shop.fail(Shop.MAPS, it -> it.throwing("java.lang.IllegalStateException", "Closed"), DURING);

@@ -14,13 +14,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The server refers to the registry by constants, so that a renamed entry breaks the build. */
 class RegistryNamesTest {
   private static final Path SERVER = Path.of("..");
-  private static final String COMMENT_OR_TEXT_BLOCK = "(?m)^ *(/?\\*|//).*|\"{3}(?s:.*?)\"{3}";
+  private static final String COMMENT = "(?m)^ *(/?\\*|//).*";
+  private static final String COMMENT_OR_TEXT_BLOCK = COMMENT + "|\"{3}(?s:.*?)\"{3}";
 
   @Test
   void noMainCodeOfTheServerSpellsOutANameOfTheRegistry() throws Exception {
@@ -40,6 +42,23 @@ class RegistryNamesTest {
     assertThat(constants).containsEntry("raft.term", "AttributeNames.RAFT_TERM");
     assertThat(sources).anyMatch(each -> each.endsWith("Rules.java"));
     assertThat(literals).isEmpty();
+  }
+
+  /** A second reader of these attributes would soon disagree with the first. */
+  @Test
+  void onlyOnePackageSpellsOutTheKeysOfStatusCodesAndRoutes() throws IOException {
+    // "status" is also a JSON key, and a URL also names the target of a call.
+    Pattern keys =
+        Pattern.compile(
+            "\\b((http|rpc|grpc)(\\.\\w+)*\\.(status|error)_code|error\\.type|http\\.route|url\\.path)\\b");
+    List<String> readers = new ArrayList<>();
+    for (Path source : mainSources()) {
+      if (keys.matcher(Files.readString(source).replaceAll(COMMENT, "")).find()) {
+        readers.add(source.getFileName().toString());
+      }
+    }
+
+    assertThat(readers).containsExactlyInAnyOrder("StatusCodes.java", "OperationNames.java");
   }
 
   /**

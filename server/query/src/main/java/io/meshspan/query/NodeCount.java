@@ -3,6 +3,7 @@ package io.meshspan.query;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -29,7 +30,7 @@ public record NodeCount(
       String node = nodeOf.apply(span);
       counts.merge(
           List.of(span.service(), node),
-          new NodeCount(node, span.resource(), 1, span.failed() ? 1 : 0),
+          new NodeCount(node, span.resource(), 1, SpanOutcome.hasError(span) ? 1 : 0),
           (a, b) -> new NodeCount(node, a.process, a.spans + b.spans, a.errors + b.errors));
     }
     return counts.values().stream()

@@ -1,5 +1,7 @@
 package io.meshspan.query;
 
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
@@ -17,7 +19,7 @@ final class StreamingSpans {
       Pattern.compile("(?:.*/)?(?:Watch\\w*|Subscribe\\w*|\\w*Stream|\\w*KeepAlive)");
   private static final Pattern WATCHES =
       Pattern.compile(".*[?&](?:watch|follow)=(?:1|true)(?:&.*)?");
-  private static final String SWITCHING_PROTOCOLS = "101";
+  private static final int SWITCHING_PROTOCOLS = 101;
 
   private StreamingSpans() {}
 
@@ -27,8 +29,6 @@ final class StreamingSpans {
       boolean isStream =
           switch (attribute.key()) {
             case "rpc.method" -> METHOD.matcher(value).matches();
-            case "http.response.status_code", "http.status_code" ->
-                value.equals(SWITCHING_PROTOCOLS);
             case "url.query" -> WATCHES.matcher("?" + value).matches();
             case "url.full", "http.url", "http.target" -> WATCHES.matcher(value).matches();
             case "http.response.header.content-type" -> value.contains("text/event-stream");
@@ -38,7 +38,7 @@ final class StreamingSpans {
         return true;
       }
     }
-    return hasMessages(span);
+    return StatusCodes.http(SpanFields.of(span)) == SWITCHING_PROTOCOLS || hasMessages(span);
   }
 
   /** Whether two messages have the same direction. A unary RPC has one in each. */

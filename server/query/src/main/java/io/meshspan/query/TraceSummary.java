@@ -2,6 +2,7 @@ package io.meshspan.query;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.meshspan.model.Json;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
@@ -42,7 +43,7 @@ public record TraceSummary(
     int errors = 0;
     for (Span span : trace.spans()) {
       families.merge(classifier.of(span), 1, Integer::sum);
-      errors += span.failed() ? 1 : 0;
+      errors += SpanOutcome.hasError(span) ? 1 : 0;
     }
     Optional<Span> root = trace.root();
     Span first = first(trace);

@@ -2,6 +2,9 @@ package io.meshspan.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Resource;
@@ -13,6 +16,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -29,6 +34,63 @@ public sealed interface SpanPredicate {
 
   static SpanPredicate anything() {
     return new All(List.of());
+  }
+
+  /** Matches the spans whose {@link SpanOutcome} is a failure. */
+  static SpanPredicate failure() {
+    SpanPredicate hasErrorStatus = new OnStatus(Set.of(Status.Code.ERROR));
+    return new Any(
+        List.of(
+            hasCode(SpanOutcome.FAILURE),
+            hasErrorStatus.and(new Not(hasCode(SpanOutcome.CLIENT_ERROR)))));
+  }
+
+  private static SpanPredicate hasCode(SpanOutcome outcome) {
+    return onSpan(
+        StatusCodes.KEYS,
+        (key, value) -> StatusCodes.outcomeOf(key, value) == outcome,
+        key -> new ValueBound.Regex(StatusCodes.errorPattern(key)));
+  }
+
+  /** Matches the spans with this name, and those that {@link OperationNames} can give it. */
+  static SpanPredicate ofOperation(String operation) {
+    SpanPredicate named =
+        new OnName(
+            name ->
+                name.equals(operation)
+                    || (operation.contains("{id}")
+                        && OperationNames.withoutIds(name).equals(operation)));
+    String method = operation.split(" ", 2)[0];
+    if (!OperationNames.mayHaveRoute(method, operation)) {
+      return named;
+    }
+    SpanPredicate hasPath =
+        onSpan(
+            OperationNames.KEYS,
+            (key, url) -> OperationNames.withRoute(method, url.text()).equals(operation),
+            key -> ValueBound.NONE);
+    SpanPredicate isNotFound =
+        onSpan(
+            StatusCodes.HTTP_KEYS,
+            (key, code) -> StatusCodes.http(code) == OperationNames.NOT_FOUND,
+            key -> ValueBound.NONE);
+    SpanPredicate lacksRoute =
+        new OnName(name -> OperationNames.mayHaveRoute(name, operation))
+            .and(new OnKind(Set.of(SpanKind.SERVER)));
+    return new Any(List.of(named, lacksRoute.and(hasPath).and(new Not(isNotFound))));
+  }
+
+  private static SpanPredicate onSpan(
+      List<String> keys,
+      BiPredicate<String, AttributeValue> accepts,
+      Function<String, ValueBound> bound) {
+    return new Any(
+        keys.stream()
+            .<SpanPredicate>map(
+                key ->
+                    new OnAttribute(
+                        Set.of(Place.SPAN), key, it -> accepts.test(key, it), bound.apply(key)))
+            .toList());
   }
 
   default SpanPredicate and(SpanPredicate other) {
@@ -64,6 +126,14 @@ public sealed interface SpanPredicate {
         }
       }
       return false;
+    }
+  }
+
+  /** Its operand must test neither events nor relatives. */
+  record Not(SpanPredicate of) implements SpanPredicate {
+    @Override
+    public boolean test(Span span) {
+      return !of.test(span);
     }
   }
 

@@ -2,6 +2,7 @@ package io.meshspan.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.AppendOutcome.Refused;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.memory.StoreLimits;
@@ -269,6 +270,57 @@ public abstract class SpanStoreContract {
                     .containsExactlyInAnyOrderElementsOf(ids);
               });
     }
+  }
+
+  @Test
+  void findsSpansByTheirOutcomeAndOperation() {
+    Attribute order = Attribute.of("url.path", "/orders/17");
+    List<Span> spans =
+        List.of(
+            request(1, "GET", Status.Code.UNSET, order, Attribute.of("http.status_code", 200)),
+            request(2, "GET", Status.Code.UNSET, order, Attribute.of("status", "503")),
+            request(3, "GET", Status.Code.ERROR, order, Attribute.of("http.status_code", 404)),
+            request(4, "GET /orders/5", Status.Code.ERROR),
+            request(
+                5, "POST", Status.Code.ERROR, order, Attribute.of("rpc.status_code", "NotFound")),
+            request(6, "GET", Status.Code.UNSET, Attribute.of("grpc.status_code", 13)),
+            request(7, "GET /orders/{id}", Status.Code.OK, Attribute.of("rpc.status_code", "OK")));
+    try (SpanStore store = open(WIDE)) {
+      store.append(spans);
+      Map.<SpanPredicate, List<Long>>of(
+              SpanPredicate.failure(),
+              List.of(2L, 4L, 6L),
+              new SpanPredicate.Not(SpanPredicate.failure()),
+              List.of(1L, 3L, 5L, 7L),
+              SpanPredicate.ofOperation("GET /orders/{id}"),
+              List.of(1L, 2L, 4L, 7L),
+              SpanPredicate.ofOperation("GET /orders/5"),
+              List.of(4L))
+          .forEach(
+              (predicate, ids) -> {
+                TraceQuery query = TraceQuery.newest(9, TimeRange.ALWAYS).having(predicate);
+                assertThat(store.search(query).traces())
+                    .extracting(trace -> trace.id().low())
+                    .containsExactlyInAnyOrderElementsOf(ids);
+                List<Long> summed = new ArrayList<>();
+                store.sum(
+                    new SpanProjection(TimeRange.ALWAYS, predicate, StatusCodes.KEYS),
+                    SpanGrouping.WHOLE_RANGE,
+                    group -> {
+                      summed.add(group.traceId().low());
+                      return TraceVisitor.Next.CONTINUE;
+                    });
+                assertThat(summed).containsExactlyInAnyOrderElementsOf(ids);
+              });
+    }
+  }
+
+  private static Span request(long id, String name, Status.Code status, Attribute... attributes) {
+    return Span.builder(new TraceId(0, id), new SpanId(1), name)
+        .kind(SpanKind.SERVER)
+        .status(new Status(status, ""))
+        .attributes(List.of(attributes))
+        .build();
   }
 
   @Test

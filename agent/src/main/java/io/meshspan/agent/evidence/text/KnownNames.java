@@ -62,7 +62,7 @@ public final class KnownNames {
   private static final List<List<String>> OTHER_KINDS =
       List.of(
           SERVERS,
-          List.of("service.name", "peer.service", "service.peer.name"),
+          List.of("service.name", "peer.service", "service.peer.name", "server.service.name"),
           List.of("k8s.pod.name"),
           List.of("db.namespace", "db.name"),
           List.of("db.collection.name", "db.sql.table"),

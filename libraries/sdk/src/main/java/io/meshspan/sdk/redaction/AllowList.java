@@ -27,7 +27,7 @@ final class AllowList {
           kafka.cluster.id messaging.kafka.cluster.id messaging.operation messaging.operation.name
           messaging.operation.type messaging.system messaging.system.name network.protocol.version
           peer.service rpc.method rpc.response.status_code rpc.service rpc.status_code rpc.system
-          rpc.system.name service.peer.name url.scheme
+          rpc.system.name server.service.name service.peer.name url.scheme grpc.status_code
           """,
           StrictRule.HASH,
           """

@@ -1,5 +1,6 @@
 package io.meshspan.backend.metrics;
 
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;
 
@@ -9,7 +10,7 @@ record RequestSide(String service, long nanos, boolean failed, TraceId trace, lo
     return new RequestSide(
         LabelValues.truncate(span.service()),
         span.durationNanos(),
-        span.failed(),
+        SpanOutcome.isFailure(span),
         span.traceId(),
         span.spanId().bits());
   }

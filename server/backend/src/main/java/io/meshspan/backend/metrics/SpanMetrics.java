@@ -1,7 +1,10 @@
 package io.meshspan.backend.metrics;
 
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.SpanRollups;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
@@ -15,11 +18,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Counts and durations of spans by service, name, kind and status, exported under the names of both
- * the Collector's connector and Tempo's metrics generator. Thread-safe.
+ * Counts and durations of spans by service, operation, kind and outcome, exported under the names
+ * of both the Collector's connector and Tempo's metrics generator. Thread-safe.
  */
 final class SpanMetrics {
   private final BoundedSeries<SpanRollups.Key, ExemplarHistogram> series;
+  private final OperationNames operations = new OperationNames();
   private final List<Family> families =
       List.of(
           new Family(
@@ -78,9 +82,11 @@ final class SpanMetrics {
       SpanRollups.Key key =
           new SpanRollups.Key(
               LabelValues.truncate(span.service()),
-              LabelValues.truncate(span.name()),
+              LabelValues.truncate(operations.of(span)),
               span.kind(),
-              span.status().code());
+              SpanOutcome.isFailure(span)
+                  ? Status.Code.ERROR
+                  : span.failed() ? Status.Code.UNSET : span.status().code());
       series
           .get(key)
           .record(span.durationNanos(), span.traceId(), span.spanId().bits(), receivedMillis);

@@ -2,8 +2,11 @@ package io.meshspan.backend.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanBuilder;
 import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
@@ -47,6 +50,25 @@ final class SpanMetricsTest {
 
   private static String text(ClassicHistogramBucket bucket) {
     return bucket.getCount() + " to " + bucket.getUpperBound();
+  }
+
+  @Test
+  void labelsHaveTheOperationAndTheOutcome() {
+    SpanBuilder request = span("a", 1).toBuilder().name("GET");
+    Attribute path = Attribute.of("url.path", "/orders/17");
+    metrics.record(
+        List.of(
+            request.attributes(List.of(path, Attribute.of("status", "500"))).build(),
+            request
+                .attributes(List.of(path, Attribute.of("status", "401")))
+                .status(new Status(Status.Code.ERROR, ""))
+                .build()),
+        NOW);
+
+    assertThat(exported(trace -> true).counter("traces_spanmetrics_calls").keySet())
+        .hasSize(2)
+        .allMatch(labels -> labels.toString().contains("GET /orders/{id}"))
+        .satisfiesOnlyOnce(labels -> assertThat(labels.toString()).contains("STATUS_CODE_ERROR"));
   }
 
   @Test

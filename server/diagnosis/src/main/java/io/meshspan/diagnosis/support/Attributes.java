@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.support;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
@@ -54,17 +55,6 @@ public final class Attributes {
 
   /** Returns NaN for null. */
   public static double number(AttributeValue value) {
-    if (value instanceof AttributeValue.LongValue whole) {
-      return (double) whole.value();
-    }
-    if (value instanceof AttributeValue.DoubleValue real) {
-      return real.value();
-    }
-    String text = value == null ? "" : value.text();
-    try {
-      return text.isEmpty() ? Double.NaN : Double.parseDouble(text);
-    } catch (NumberFormatException e) {
-      return Double.NaN;
-    }
+    return SpanFields.decimalOf(value);
   }
 }

@@ -1,8 +1,11 @@
 package io.meshspan.diagnosis.support;
 
+import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
+import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
@@ -11,15 +14,10 @@ import java.util.stream.Collectors;
 
 /** Reads the error of a failed span, such as {@code PSQLException: column "x" does not exist}. */
 public final class SpanErrors {
-  private static final String EVENT = "exception";
   private static final String TYPE = AttributeNames.EXCEPTION_TYPE;
   private static final String MESSAGE = AttributeNames.EXCEPTION_MESSAGE;
   private static final String STACK_TRACE = AttributeNames.EXCEPTION_STACKTRACE;
   private static final String CAUSED_BY = "\nCaused by: ";
-
-  /** Micrometer's key is the last. */
-  public static final List<String> HTTP_STATUS =
-      List.of("http.response.status_code", "http.status_code", "status");
 
   private static final int MAX_ERROR = 200;
   private static final int MAX_CAUSES = 10;
@@ -32,24 +30,25 @@ public final class SpanErrors {
 
   /** Returns the root cause of the span's last exception, else its status; "" if it has neither. */
   public static String of(Span span) {
-    String error = exception(span).map(SpanErrors::rootCause).orElse("");
+    String error = span.lastException().map(SpanErrors::rootCause).orElse("");
     if (error.isEmpty()) {
       error = span.status().message();
     }
     if (error.isEmpty()) {
-      error = Attributes.text(span, "error.type");
+      error = Attributes.text(span, StatusCodes.ERROR_TYPE);
     }
-    int status = httpStatus(span);
+    SpanFields fields = SpanFields.of(span);
+    int status = StatusCodes.http(fields);
     return status >= 400 && (error.isEmpty() || error.equals(String.valueOf(status)))
         ? "HTTP " + status
-        : firstLine(error);
+        : firstLine(error.isEmpty() ? StatusCodes.rpc(fields) : error);
   }
 
   /** Returns the types of the last exception and its causes, separated by spaces. */
   public static String types(Span span) {
-    return exception(span)
+    return span.lastException()
         .map(SpanErrors::types)
-        .orElseGet(() -> Attributes.text(span, "error.type"));
+        .orElseGet(() -> Attributes.text(span, StatusCodes.ERROR_TYPE));
   }
 
   private static String types(Event exception) {
@@ -59,10 +58,6 @@ public final class SpanErrors {
         .limit(MAX_CAUSES)
         .map(each -> each.group(1))
         .collect(Collectors.joining(" ", Attributes.text(exception.attributes(), TYPE) + " ", ""));
-  }
-
-  public static Optional<Event> exception(Span span) {
-    return span.events().stream().filter(each -> each.name().equals(EVENT)).reduce((a, b) -> b);
   }
 
   private static String rootCause(Event exception) {
@@ -84,26 +79,15 @@ public final class SpanErrors {
 
   /** Returns the span's last exception, reduced to what this class reads. */
   public static Optional<Event> reduced(Span span) {
-    return exception(span)
+    return span.lastException()
         .map(
             each ->
                 new Event(
-                    EVENT,
+                    LogSpans.EXCEPTION_EVENT,
                     each.epochNanos(),
                     List.of(
                         Attribute.of(TYPE, types(each)),
                         Attribute.of(STACK_TRACE, CAUSED_BY + firstLine(rootCause(each)))),
                     0));
-  }
-
-  /** Returns 0 if there is none. */
-  public static int httpStatus(Span span) {
-    for (int i = 0; i < HTTP_STATUS.size(); i++) {
-      double status = Attributes.number(span, HTTP_STATUS.get(i));
-      if (status >= 100 && status < 600) {
-        return (int) status;
-      }
-    }
-    return 0;
   }
 }

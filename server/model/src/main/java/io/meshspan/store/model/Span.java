@@ -110,6 +110,14 @@ public record Span(
     return resource.service();
   }
 
+  /** The last exception that was recorded as an event. */
+  public Optional<Event> lastException() {
+    return events.stream()
+        .filter(it -> it.name().equals(LogSpans.EXCEPTION_EVENT))
+        .reduce((a, b) -> b);
+  }
+
+  /** Whether the status is ERROR. {@code SpanOutcome} says whether a request has failed. */
   public boolean failed() {
     return status.code() == Status.Code.ERROR;
   }

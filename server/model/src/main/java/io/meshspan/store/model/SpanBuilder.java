@@ -8,7 +8,7 @@ public final class SpanBuilder {
   private static final Resource EMPTY_RESOURCE = new Resource(List.of());
 
   private final TraceId traceId;
-  private final String name;
+  private String name;
   private SpanId spanId;
   private long startEpochNanos = 1;
   private long endEpochNanos = 1;
@@ -45,6 +45,11 @@ public final class SpanBuilder {
 
   public SpanBuilder parent(Optional<SpanId> parent) {
     this.parent = parent;
+    return this;
+  }
+
+  public SpanBuilder name(String name) {
+    this.name = name;
     return this;
   }
 

@@ -37,7 +37,7 @@ public record CallTarget(Type type, String name, String address) {
         AttributeNames.MESSAGING_DESTINATION_NAME,
         "messaging.destination"),
     TEMPORARY("messaging.destination.temporary", "messaging.destination.anonymous"),
-    PEER("service.peer.name", "peer.service"),
+    PEER("server.service.name", "service.peer.name", "peer.service"),
     HOST("server.address", "net.peer.name", "network.peer.address", "net.sock.peer.addr"),
     PORT("server.port", "net.peer.port", "network.peer.port", "net.sock.peer.port"),
     URL("url.full", "http.url"),

@@ -85,6 +85,7 @@ final class CallTargetTest {
     "url.full=http://maps.example:80/a?b=c, maps.example, maps.example",
     "http.url=http://[::1]:8080#top, [::1]:8080, [::1]:8080",
     "net.peer.name=old server.address=current network.peer.address=10.0.0.1, current, current",
+    "server.service.name=billing server.address=10.1.2.3, billing, 10.1.2.3",
     "peer.service=old service.peer.name=maps server.address=10.0.0.1, maps, 10.0.0.1",
     "rpc.service=shop.Cart, shop.Cart, ''"
   })

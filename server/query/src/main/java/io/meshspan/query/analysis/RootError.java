@@ -3,6 +3,7 @@ package io.meshspan.query.analysis;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.Event;
@@ -29,7 +30,7 @@ public record RootError(@JsonProperty("spanId") Span span, Optional<String> exce
    * request.
    */
   public static Optional<RootError> of(Trace trace) {
-    if (trace.spans().stream().noneMatch(Span::failed)) {
+    if (trace.spans().stream().noneMatch(SpanOutcome::hasError)) {
       return Optional.empty();
     }
     TraceTree tree = new TraceTree(trace);
@@ -37,10 +38,12 @@ public record RootError(@JsonProperty("spanId") Span span, Optional<String> exce
     for (int i : tree.preOrder()) {
       int parent = tree.parent(i);
       depth[i] =
-          parent == TraceTree.NONE ? 0 : depth[parent] + (tree.span(parent).failed() ? 1 : 0);
+          parent == TraceTree.NONE
+              ? 0
+              : depth[parent] + (SpanOutcome.hasError(tree.span(parent)) ? 1 : 0);
     }
     return IntStream.of(tree.preOrder())
-        .filter(i -> tree.span(i).failed())
+        .filter(i -> SpanOutcome.hasError(tree.span(i)))
         .boxed()
         .max(
             Comparator.comparing((Integer i) -> hasReason(tree.span(i)))
@@ -48,26 +51,31 @@ public record RootError(@JsonProperty("spanId") Span span, Optional<String> exce
         .map(i -> new RootError(tree.span(i), exceptionAt(tree, i)));
   }
 
-  /** A caller often logs what its callee has thrown. What it logged before is something else. */
+  /**
+   * A caller often logs what its callee has thrown. What it logged before it called is something
+   * else. Clocks differ, so an event is compared only with a span of its own process.
+   */
   private static Optional<String> exceptionAt(TraceTree tree, int span) {
-    long start = tree.span(span).startEpochNanos();
-    return IntStream.iterate(span, i -> i != TraceTree.NONE, tree::parent)
-        .mapToObj(
-            i -> lastException(tree.span(i)).filter(it -> i == span || it.epochNanos() >= start))
-        .flatMap(Optional::stream)
-        .map(RootError::describe)
-        .filter(text -> !text.isEmpty())
-        .findFirst();
+    long since = 0;
+    for (int i = span; i != TraceTree.NONE; i = tree.parent(i)) {
+      Span own = tree.span(i);
+      long earliest = since;
+      Optional<String> text =
+          own.lastException()
+              .filter(it -> it.epochNanos() >= earliest)
+              .map(RootError::describe)
+              .filter(it -> !it.isEmpty());
+      if (text.isPresent() || tree.parent(i) == TraceTree.NONE) {
+        return text;
+      }
+      boolean isLocal = tree.span(tree.parent(i)).resource().equals(own.resource());
+      since = isLocal ? Math.max(since, own.startEpochNanos()) : 0;
+    }
+    return Optional.empty();
   }
 
   private static boolean hasReason(Span span) {
-    return !span.status().message().isEmpty() || lastException(span).isPresent();
-  }
-
-  private static Optional<Event> lastException(Span span) {
-    return span.events().stream()
-        .filter(each -> each.name().equals("exception"))
-        .reduce((first, second) -> second);
+    return !span.status().message().isEmpty() || span.lastException().isPresent();
   }
 
   private static String describe(Event exception) {

@@ -2,6 +2,7 @@ package io.meshspan.query.analysis;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.TraceSummary;
@@ -66,7 +67,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
   public record Side(
       int spanCount, long errorCount, long totalNanos, long maxNanos, SpanId spanId, String node) {
     static Optional<Side> of(List<Span> spans, NodeNames names) {
-      long errors = spans.stream().filter(Span::failed).count();
+      long errors = spans.stream().filter(SpanOutcome::hasError).count();
       return spans.stream()
           .max(Comparator.comparingLong(Span::durationNanos))
           .map(

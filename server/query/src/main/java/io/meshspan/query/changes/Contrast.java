@@ -2,6 +2,8 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.Examples.Example;
@@ -77,7 +79,10 @@ final class Contrast {
       Stream.concat(
               Stream.of(Attribute.of(CHILDREN, example.children())),
               example.span().attributes().stream())
-          .filter(each -> !IGNORED.matcher(each.key()).matches())
+          .filter(
+              each ->
+                  StatusCodes.outcomeOf(each.key(), each.value()) == SpanOutcome.SUCCESS
+                      && !IGNORED.matcher(each.key()).matches())
           .forEach(
               each ->
                   values

@@ -2,6 +2,7 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.heatmap.TopTraces;
 import io.meshspan.query.runtime.RuntimeScan;
@@ -156,7 +157,8 @@ final class EventChanges {
       String type = CodeNames.ofClass(fields.text(AttributeNames.EXCEPTION_TYPE));
       return (CodeNames.line(severity, 8) + " " + type).strip();
     }
-    boolean isHandled = event.name().equals(LogSpans.EXCEPTION_EVENT) && !span.failed();
+    boolean isHandled =
+        event.name().equals(LogSpans.EXCEPTION_EVENT) && !SpanOutcome.hasError(span);
     return isHandled && severity.isEmpty() ? Words.exception(fields) : "";
   }
 

@@ -1,6 +1,8 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.analysis.SelfTime;
 import io.meshspan.query.changes.OperationScan.Place;
 import io.meshspan.query.heatmap.TopTraces;
@@ -95,7 +97,11 @@ final class Examples {
       spans += (long) new Stretch(0, window.steps).sum(each.sum(each.nodes.keySet()).spans);
     }
     SpanPredicate wanted =
-        scan.named(names::contains).and(new SpanPredicate.OnService(services::contains));
+        scan.named(
+                name ->
+                    names.contains(OperationNames.withoutIds(name))
+                        || names.stream().anyMatch(it -> OperationNames.mayHaveRoute(name, it)))
+            .and(new SpanPredicate.OnService(services::contains));
     scan.queries.observeSample(
         operations.columns().projection(window.whole(), wanted),
         scan.queries.isStoreRemote()
@@ -113,25 +119,26 @@ final class Examples {
     if (place == null) {
       return;
     }
-    boolean isFailed = OperationScan.isFailed(series.status(), fields);
+    SpanOutcome outcome = SpanOutcome.of(series.status(), fields);
     for (Shift shift : shifts.getOrDefault(place.operation(), List.of())) {
       Choice choice = choices.get(shift);
-      if (isOf(shift, place, at, span.durationNanos(), isFailed)) {
+      if (isOf(shift, place, at, span.durationNanos(), outcome)) {
         choice.shiftedIds.offer(TopTraces.samplePriority(span.traceId()), span.traceId());
         choice.onsets.merge(node, at, shift.isDrop() ? Math::max : Math::min);
-      } else if (!isFailed && !shift.isDrop() && window.isBaseline(at)) {
+      } else if (outcome == SpanOutcome.SUCCESS && !shift.isDrop() && window.isBaseline(at)) {
         choice.usualIds.offer(TopTraces.samplePriority(span.traceId()), span.traceId());
       }
     }
   }
 
   /** The examples of a drop are from before it. */
-  private boolean isOf(Shift shift, Place place, long at, long nanos, boolean isFailed) {
+  private boolean isOf(Shift shift, Place place, long at, long nanos, SpanOutcome outcome) {
     int step = window.indexOf(at);
     return (shift.isDrop() ? step < shift.stretch.from() : shift.stretch.contains(step))
         && switch (shift.type) {
-          case FAILING -> isFailed;
-          case SLOWER -> !isFailed && place.operation().isSlow(place.series(), nanos);
+          case FAILING -> outcome == shift.outcome;
+          case SLOWER ->
+              outcome == SpanOutcome.SUCCESS && place.operation().isSlow(place.series(), nanos);
           default -> true;
         }
         && shift.nodes.contains(place.node());
@@ -154,15 +161,15 @@ final class Examples {
     for (int i = 0; i < tree.size(); i++) {
       Span span = tree.span(i);
       SpanFields fields = SpanFields.of(span);
-      boolean isFailed = OperationScan.isFailed(span.status().code(), fields);
+      SpanOutcome outcome = SpanOutcome.of(span.status().code(), fields);
       Place place = operations.find(scan.knownNodeOf(span), span.name(), span.kind(), fields);
       shiftsOfSpans.add(new ArrayList<>());
       for (Shift each :
           place == null ? List.<Shift>of() : shifts.getOrDefault(place.operation(), List.of())) {
-        if (isOf(each, place, span.startEpochNanos(), span.durationNanos(), isFailed)) {
+        if (isOf(each, place, span.startEpochNanos(), span.durationNanos(), outcome)) {
           shiftsOfSpans.get(i).add(each);
           shifted.putIfAbsent(each, i);
-        } else if (!isFailed && window.isBaseline(span.startEpochNanos())) {
+        } else if (outcome == SpanOutcome.SUCCESS && window.isBaseline(span.startEpochNanos())) {
           usual.putIfAbsent(each, i);
         }
       }

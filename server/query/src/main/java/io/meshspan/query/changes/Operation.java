@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanRollup;
@@ -32,7 +33,8 @@ final class Operation {
   /** The sums of each step. */
   static final class Series {
     final float[] spans;
-    final float[] failed;
+    private final float[] failed;
+    private final float[] rejected;
     final float[] slow;
     final float[] seconds;
 
@@ -44,6 +46,7 @@ final class Operation {
     Series(int steps) {
       spans = new float[steps];
       failed = new float[steps];
+      rejected = new float[steps];
       slow = new float[steps];
       seconds = new float[steps];
     }
@@ -52,12 +55,17 @@ final class Operation {
       for (int i = 0; i < spans.length; i++) {
         spans[i] += other.spans[i];
         failed[i] += other.failed[i];
+        rejected[i] += other.rejected[i];
         slow[i] += other.slow[i];
         seconds[i] += other.seconds[i];
       }
       for (int i = 0; i < durations.length; i++) {
         durations[i] += other.durations[i];
       }
+    }
+
+    float[] errors(SpanOutcome outcome) {
+      return outcome == SpanOutcome.FAILURE ? failed : rejected;
     }
 
     private double baselineSpans() {
@@ -91,12 +99,12 @@ final class Operation {
   }
 
   /** Adds a group of spans with similar durations. The whole baseline must come first. */
-  void add(Series series, SpanCursor spans, int step, boolean isFailed, Window window) {
+  void add(Series series, SpanCursor spans, int step, SpanOutcome outcome, Window window) {
     float count = (float) spans.count();
     series.spans[step] += count;
     series.seconds[step] += (float) (spans.totalNanos() / 1e9);
-    if (isFailed) {
-      series.failed[step] += count;
+    if (outcome != SpanOutcome.SUCCESS) {
+      series.errors(outcome)[step] += count;
     } else if (step >= window.first) {
       series.slow[step] += isSlow(series, spans.durationNanos()) ? count : 0;
     } else if (window.isBaseline(spans.startEpochNanos())) {

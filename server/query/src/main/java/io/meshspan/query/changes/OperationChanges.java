@@ -2,6 +2,8 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.analysis.SelfTime;
@@ -92,8 +94,7 @@ final class OperationChanges {
                 it ->
                     it.type == ChangeType.FAILING
                         && it.stretch.from() <= shift.stretch.from() + 2
-                        && it.stretch.sum(it.series.failed)
-                            > 2 * shift.stretch.sum(shift.series.slow));
+                        && it.stretch.sum(it.errors()) > 2 * shift.stretch.sum(shift.series.slow));
   }
 
   private void report() {
@@ -161,7 +162,7 @@ final class OperationChanges {
         shift.type == ChangeType.DIFFERS
             || (shift.type == ChangeType.FAILING
                 && shift.stretch.from() == window.first
-                && 4 * window.before(shift.series.failed) > window.before(shift.series.spans));
+                && 4 * window.before(shift.errors()) > window.before(shift.series.spans));
     return isStanding ? Fact.STANDING : shift.isDrop() ? Math.max(own, begin - window.step) : own;
   }
 
@@ -236,14 +237,15 @@ final class OperationChanges {
     String ofAll = " of " + Amounts.number(spans);
     return switch (shift.type) {
       case FAILING ->
-          " failed "
-              + Amounts.number(shift.stretch.sum(series.failed))
+          (shift.outcome == SpanOutcome.FAILURE ? " failed " : " was rejected ")
+              + Amounts.number(shift.stretch.sum(shift.errors()))
               + ofAll
               + " times"
-              + (window.before(usual.failed) == 0
+              + (window.before(usual.errors(shift.outcome)) == 0
                   ? ""
                   : " (before: "
-                      + Amounts.percent(window.before(usual.failed) / window.before(usual.spans))
+                      + Amounts.percent(
+                          window.before(usual.errors(shift.outcome)) / window.before(usual.spans))
                       + ")");
       case SLOWER ->
           ": %s → %s on average, %s%s slow"
@@ -272,7 +274,10 @@ final class OperationChanges {
   private Chart chart(Shift shift) {
     Operation.Series series = shift.series;
     return switch (shift.type) {
-      case FAILING -> window.chart("% failed", i -> 100 * series.failed[i] / series.spans[i]);
+      case FAILING ->
+          window.chart(
+              shift.outcome == SpanOutcome.FAILURE ? "% failed" : "% rejected",
+              i -> 100 * shift.errors()[i] / series.spans[i]);
       case SLOWER, DIFFERS ->
           window.chart("ms on average", i -> 1000 * series.seconds[i] / series.spans[i]);
       default -> window.rateChart("spans", series.spans);
@@ -303,16 +308,14 @@ final class OperationChanges {
             .reduce((first, last) -> last);
     String exception = thrown.map(Words::exception).orElse("");
     String message = CodeNames.line(span.status().message(), 160);
-    long status = OperationScan.httpStatus(fields);
+    int status = StatusCodes.http(fields);
+    String code = StatusCodes.rpc(fields);
     String error =
         Stream.of(
                 status > 0 ? "HTTP " + status : "",
-                fields
-                    .optionalText("rpc.grpc.status_code")
-                    .map(it -> "gRPC status " + it)
-                    .orElse(""),
-                exception.isEmpty() && status <= 0
-                    ? CodeNames.ofClass(fields.text("error.type"))
+                code.isEmpty() ? "" : "RPC status " + code,
+                exception.isEmpty() && status == 0 && code.isEmpty()
+                    ? CodeNames.ofClass(fields.text(StatusCodes.ERROR_TYPE))
                     : "",
                 exception.isEmpty() ? message : exception)
             .filter(each -> !each.isEmpty())

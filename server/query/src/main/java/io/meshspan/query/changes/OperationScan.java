@@ -1,14 +1,18 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanGrouping;
+import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.SpanKind;
-import io.meshspan.store.model.Status;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,19 +24,23 @@ import java.util.stream.Stream;
 
 /** Sums all operations from the store's columns. Its cost hardly depends on their attributes. */
 final class OperationScan {
-  /** Each takes about 4 KB. */
+  /** Each takes about 5 KB. */
   private static final int MAX_SERIES = 10_000;
 
   /** The baseline is read first, and must leave room for what is new. */
   private static final int MAX_BASELINE_SERIES = 8_000;
 
-  private static final int FIRST_HTTP_ERROR = 400;
-
   private static final List<String> HOSTS =
       List.of("peer.service", "server.address", "net.peer.name");
   private static final List<String> PORTS = List.of("server.port", "net.peer.port");
-  private static final List<String> HTTP_STATUS =
-      List.of("http.response.status_code", "http.status_code");
+  private static final SpanPredicate LACKS_ROUTE =
+      new SpanPredicate.OnName(OperationNames::lacksRoute)
+          .and(new SpanPredicate.OnKind(Set.of(SpanKind.SERVER)));
+  private static final SpanPredicate OTHERS =
+      new SpanPredicate.Any(
+          List.of(
+              new SpanPredicate.OnName(name -> !OperationNames.lacksRoute(name)),
+              new SpanPredicate.OnKind(EnumSet.complementOf(EnumSet.of(SpanKind.SERVER)))));
 
   /** Where a span is counted. */
   record Place(Operation operation, Node node, Operation.Series series) {}
@@ -41,6 +49,8 @@ final class OperationScan {
   private final SettingChanges settings;
   private final Window window;
   private final SpanColumns columns;
+  private final SpanColumns withPaths;
+  private final OperationNames operationNames = new OperationNames();
   private final Map<Operation.Key, Operation> operations = new LinkedHashMap<>();
   private final Map<String, Long> typedSpans = new HashMap<>();
   private int seriesCount;
@@ -55,26 +65,32 @@ final class OperationScan {
     columns =
         new SpanColumns(
             Stream.concat(
-                Stream.of(HOSTS, PORTS, HTTP_STATUS).flatMap(List::stream),
+                Stream.of(HOSTS, PORTS, StatusCodes.KEYS).flatMap(List::stream),
                 scan.declarations.subjectKeys()));
+    withPaths =
+        new SpanColumns(Stream.concat(columns.keys().stream(), OperationNames.KEYS.stream()));
   }
 
   /** Also counts the spans of each node, and passes the resources of nodes to the settings. */
   Collection<Operation> read(Predicate<String> names) {
-    Predicate<String> operationNames = names.and(it -> !scan.declarations.isStatus(it));
+    SpanPredicate all = scan.named(names.and(it -> !scan.declarations.isStatus(it)));
+    TimeRange baseline = new TimeRange(window.from, Math.max(window.from, window.start - 1));
+    for (TimeRange range : List.of(baseline, window.range())) {
+      // Paths would multiply the groups, so they are read only where a route is missing.
+      sum(columns, range, all.and(OTHERS));
+      sum(withPaths, range, all.and(LACKS_ROUTE));
+    }
+    // Statuses are only counted. Their subjects would multiply the groups too.
     sum(
-        columns,
-        new TimeRange(window.from, Math.max(window.from, window.start - 1)),
-        operationNames);
-    sum(columns, window.range(), operationNames);
-    // Statuses are only counted. Their subjects would multiply the groups.
-    sum(new SpanColumns(Stream.of()), window.whole(), names.and(scan.declarations::isStatus));
+        new SpanColumns(Stream.of()),
+        window.whole(),
+        scan.named(names.and(scan.declarations::isStatus)));
     return operations.values();
   }
 
-  private void sum(SpanColumns keys, TimeRange range, Predicate<String> names) {
+  private void sum(SpanColumns keys, TimeRange range, SpanPredicate wanted) {
     scan.queries.sum(
-        keys.projection(range, scan.named(names)),
+        keys.projection(range, wanted),
         new SpanGrouping(window.from, window.step, true, true),
         scan.inTime(spans -> add(spans, keys.fieldsOf(spans))));
   }
@@ -95,21 +111,14 @@ final class OperationScan {
     int limit = step < window.first ? MAX_BASELINE_SERIES : MAX_SERIES;
     Place place = placeOf(node, series.name(), series.kind(), fields, limit);
     if (place != null) {
-      place.operation().add(place.series(), spans, step, isFailed(series.status(), fields), window);
+      place
+          .operation()
+          .add(place.series(), spans, step, SpanOutcome.of(series.status(), fields), window);
     }
   }
 
   SpanColumns columns() {
-    return columns;
-  }
-
-  /** A server's span is no error if it refuses a request, but that is a change too. */
-  static boolean isFailed(Status.Code status, SpanFields fields) {
-    return status == Status.Code.ERROR || httpStatus(fields) >= FIRST_HTTP_ERROR;
-  }
-
-  static long httpStatus(SpanFields fields) {
-    return Math.max(fields.number(HTTP_STATUS.get(0)), fields.number(HTTP_STATUS.get(1)));
+    return withPaths;
   }
 
   /** Returns null for a status, and if there are too many operations. */
@@ -143,7 +152,9 @@ final class OperationScan {
   }
 
   private Operation.Key keyOf(Node node, String name, SpanKind kind, SpanFields fields) {
-    return new Operation.Key(node.mesh, node.service(), name, kind, subjectOf(name, kind, fields));
+    String operation = operationNames.of(node.service(), name, kind, fields);
+    return new Operation.Key(
+        node.mesh, node.service(), operation, kind, subjectOf(name, kind, fields));
   }
 
   /** The number of typed spans with each name. */

@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.runtime.Launch;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +49,28 @@ final class Shift {
   private static final double MIN_PEER_SECONDS = 0.02;
   private static final int MIN_PEER_SPANS = 20;
 
+  private record Test(ChangeType type, SpanOutcome outcome) {
+    Test(ChangeType type) {
+      this(type, SpanOutcome.SUCCESS);
+    }
+  }
+
+  /** Client errors are a change too. They have their own test, since many would hide failures. */
+  private static final List<Test> TESTS =
+      List.of(
+          new Test(ChangeType.FAILING, SpanOutcome.FAILURE),
+          new Test(ChangeType.FAILING, SpanOutcome.CLIENT_ERROR),
+          new Test(ChangeType.SLOWER),
+          new Test(ChangeType.NEW),
+          new Test(ChangeType.MORE),
+          new Test(ChangeType.STOPPED),
+          new Test(ChangeType.FEWER));
+
   final ChangeType type;
+
+  /** The errors that a failing operation has more of; SUCCESS for other types. */
+  final SpanOutcome outcome;
+
   final Operation operation;
   final List<Node> nodes;
   final Stretch stretch;
@@ -56,8 +78,9 @@ final class Shift {
   /** The sums of the nodes. */
   final Operation.Series series;
 
-  private Shift(ChangeType type, Operation operation, List<Node> nodes, Stretch stretch) {
-    this.type = type;
+  private Shift(Test test, Operation operation, List<Node> nodes, Stretch stretch) {
+    type = test.type();
+    outcome = test.outcome();
     this.operation = operation;
     this.nodes = nodes;
     this.stretch = stretch;
@@ -68,30 +91,24 @@ final class Shift {
   static List<Shift> of(Operation operation, Window window) {
     Operation.Series all = operation.sum(operation.nodes.keySet());
     List<Shift> shifts = new ArrayList<>();
-    for (ChangeType type :
-        List.of(
-            ChangeType.FAILING,
-            ChangeType.SLOWER,
-            ChangeType.NEW,
-            ChangeType.MORE,
-            ChangeType.STOPPED,
-            ChangeType.FEWER)) {
+    for (Test test : TESTS) {
+      ChangeType type = test.type();
       if (type == ChangeType.FEWER
           && shifts.stream().anyMatch(it -> it.type == ChangeType.STOPPED)) {
         continue;
       }
-      Optional<Stretch> overall = find(type, all, all, window);
+      Optional<Stretch> overall = find(test, all, all, window);
       Map<Node, Stretch> found = new LinkedHashMap<>();
       operation.nodes.forEach(
           (node, own) ->
               (overall.isPresent() || operation.nodes.size() == 1
-                      ? overall.filter(it -> takesPart(type, own, all, it, window))
-                      : find(type, own, all, window))
+                      ? overall.filter(it -> takesPart(test, own, all, it, window))
+                      : find(test, own, all, window))
                   .filter(it -> !isDrop(type) || !isAway(node, it, window))
                   .ifPresent(it -> found.put(node, it)));
       found.values().stream()
           .reduce(Stretch::union)
-          .ifPresent(it -> shifts.add(new Shift(type, operation, List.copyOf(found.keySet()), it)));
+          .ifPresent(it -> shifts.add(new Shift(test, operation, List.copyOf(found.keySet()), it)));
     }
     if (shifts.isEmpty()) {
       standing(operation, window).ifPresent(shifts::add);
@@ -108,14 +125,15 @@ final class Shift {
   }
 
   private static Optional<Stretch> find(
-      ChangeType type, Operation.Series own, Operation.Series all, Window window) {
+      Test test, Operation.Series own, Operation.Series all, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
     // A span arrives after its end, so the last steps lack the long ones.
     double longest = all.quantile(Operation.SLOW_QUANTILE);
     int settled =
         window.settled - (Double.isFinite(longest) ? (int) (longest / (double) window.step) : 0);
-    return switch (type) {
-      case FAILING -> failing(own, window.before(own.spans) > 0 ? own : all, range, window);
+    return switch (test.type()) {
+      case FAILING ->
+          failing(test.outcome(), own, window.before(own.spans) > 0 ? own : all, range, window);
       case SLOWER ->
           Stretch.shifted(
                   range, own.slow, i -> UNUSUAL_SHARE * own.spans[i], SLOW_FACTOR, MIN_SCORE)
@@ -128,18 +146,27 @@ final class Shift {
                   it -> it.sum(own.spans) >= MIN_NEW_SPANS || it.sum(own.seconds) >= MIN_SECONDS);
       case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR, settled);
       default ->
-          rate(own.spans, type == ChangeType.MORE ? MORE_FACTOR : FEWER_FACTOR, window, settled);
+          rate(
+              own.spans,
+              test.type() == ChangeType.MORE ? MORE_FACTOR : FEWER_FACTOR,
+              window,
+              settled);
     };
   }
 
   private static Optional<Stretch> failing(
-      Operation.Series own, Operation.Series usual, Stretch range, Window window) {
-    double before = window.before(usual.failed);
+      SpanOutcome outcome,
+      Operation.Series own,
+      Operation.Series usual,
+      Stretch range,
+      Window window) {
+    double before = window.before(usual.errors(outcome));
     double spans = window.before(usual.spans);
     double share = spans == 0 ? UNUSUAL_SHARE : Math.max(MIN_FAILED_SHARE, before / spans);
-    boolean isMostlyFailing = 2 * range.sum(own.failed) >= range.sum(own.spans);
+    boolean isMostlyFailing = 2 * range.sum(own.errors(outcome)) >= range.sum(own.spans);
     double minScore = before > 0 ? MIN_SCORE : isMostlyFailing ? 0 : MIN_FAILURES + 1;
-    return Stretch.shifted(range, own.failed, i -> share * own.spans[i], FAILURE_FACTOR, minScore);
+    return Stretch.shifted(
+        range, own.errors(outcome), i -> share * own.spans[i], FAILURE_FACTOR, minScore);
   }
 
   private static boolean isSlow(
@@ -199,11 +226,13 @@ final class Shift {
 
   /** Whether a node has its part in a shift of the sum. */
   private static boolean takesPart(
-      ChangeType type, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
+      Test test, Operation.Series own, Operation.Series all, Stretch stretch, Window window) {
     double share = stretch.sum(own.spans) / stretch.sum(all.spans);
     double expected = usualRate(own, window) * window.seconds(stretch.length());
-    return switch (type) {
-      case FAILING -> 3 * stretch.sum(own.failed) > share * stretch.sum(all.failed);
+    return switch (test.type()) {
+      case FAILING ->
+          3 * stretch.sum(own.errors(test.outcome()))
+              > share * stretch.sum(all.errors(test.outcome()));
       case SLOWER -> 3 * stretch.sum(own.slow) > share * stretch.sum(all.slow);
       case NEW, MORE -> stretch.sum(own.spans) > 1.5 * expected;
       default -> 1.5 * stretch.sum(own.spans) < expected;
@@ -213,22 +242,34 @@ final class Shift {
   /** An operation that fails as it did before, or a node that is slower than its peers. */
   private static Optional<Shift> standing(Operation operation, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
-    List<Node> failing = new ArrayList<>();
+    for (Test test : TESTS.subList(0, 2)) {
+      List<Node> failing = new ArrayList<>();
+      operation.nodes.forEach(
+          (node, own) -> {
+            if (range.sum(own.errors(test.outcome()))
+                >= Math.max(MIN_NEW_SPANS, range.sum(own.spans) / 2)) {
+              failing.add(node);
+            }
+          });
+      if (!failing.isEmpty()) {
+        return Optional.of(new Shift(test, operation, failing, range));
+      }
+    }
     TreeMap<Double, Node> byMean = new TreeMap<>();
     operation.nodes.forEach(
         (node, own) -> {
-          if (range.sum(own.failed) >= Math.max(MIN_NEW_SPANS, range.sum(own.spans) / 2)) {
-            failing.add(node);
-          } else if (range.sum(own.spans) >= MIN_PEER_SPANS) {
+          if (range.sum(own.spans) >= MIN_PEER_SPANS) {
             byMean.put(range.sum(own.seconds) / range.sum(own.spans), node);
           }
         });
-    if (!failing.isEmpty()) {
-      return Optional.of(new Shift(ChangeType.FAILING, operation, failing, range));
-    } else if (byMean.size() > 2
+    if (byMean.size() > 2
         && byMean.lastKey() > MIN_PEER_SECONDS + PEER_FACTOR * byMean.lowerKey(byMean.lastKey())) {
       return Optional.of(
-          new Shift(ChangeType.DIFFERS, operation, List.of(byMean.lastEntry().getValue()), range));
+          new Shift(
+              new Test(ChangeType.DIFFERS),
+              operation,
+              List.of(byMean.lastEntry().getValue()),
+              range));
     }
     return Optional.empty();
   }
@@ -248,6 +289,11 @@ final class Shift {
   /** In spans per second. */
   static double usualRate(Operation.Series series, Window window) {
     return Arrays.stream(sinceFirst(series.spans, window)).average().orElse(0) / window.seconds(1);
+  }
+
+  /** For each step, the errors that this shift is about. */
+  float[] errors() {
+    return series.errors(outcome);
   }
 
   boolean isDegradation() {

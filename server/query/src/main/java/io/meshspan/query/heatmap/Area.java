@@ -2,10 +2,8 @@ package io.meshspan.query.heatmap;
 
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.model.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A rectangle of the heatmap: the starts and the durations of spans. All limits are inclusive.
@@ -16,9 +14,7 @@ public record Area(TimeRange starts, long minNanos, long maxNanos, boolean isFai
   /** Does not test the start, which narrows the range of a query instead. */
   SpanPredicate inside() {
     SpanPredicate durations = SpanPredicate.OnDuration.between(minNanos, maxNanos);
-    return isFailedOnly
-        ? durations.and(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)))
-        : durations;
+    return isFailedOnly ? durations.and(SpanPredicate.failure()) : durations;
   }
 
   SpanPredicate outside() {
@@ -37,7 +33,7 @@ public record Area(TimeRange starts, long minNanos, long maxNanos, boolean isFai
       sides.add(SpanPredicate.OnDuration.between(maxNanos + 1, Long.MAX_VALUE));
     }
     if (isFailedOnly) {
-      sides.add(new SpanPredicate.OnStatus(Set.of(Status.Code.OK, Status.Code.UNSET)));
+      sides.add(new SpanPredicate.Not(SpanPredicate.failure()));
     }
     return new SpanPredicate.Any(sides);
   }

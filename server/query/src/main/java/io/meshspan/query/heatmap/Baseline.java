@@ -1,5 +1,7 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.TraceSummary;
 import io.meshspan.query.analysis.TraceComparison.Operation;
@@ -52,7 +54,7 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
             queries.inMesh(MeshId.of(request.resource())),
             before.isPresent() ? new TimeRange(around.startEpochNanos(), at) : around,
             new SpanPredicate.OnService(request.service()::equals)
-                .and(new SpanPredicate.OnName(request.name()::equals)),
+                .and(SpanPredicate.ofOperation(new OperationNames().of(request))),
             List.of(),
             Subset.ALL);
     List<Candidate> all = sample(named, trace);
@@ -133,7 +135,7 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
   }
 
   private static long errorsIn(Trace trace) {
-    return trace.spans().stream().filter(Span::failed).count();
+    return trace.spans().stream().filter(SpanOutcome::hasError).count();
   }
 
   /** The length of the whole trace would include the wait for a later consumer. */

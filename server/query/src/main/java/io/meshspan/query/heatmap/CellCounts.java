@@ -1,9 +1,11 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
-import io.meshspan.store.model.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -59,12 +61,13 @@ final class CellCounts {
     return steps;
   }
 
-  /** Adds a span, or a group of spans with one step, bucket and status. */
+  /** Adds a span, or a group of spans with one step, bucket and outcome. It must have the codes. */
   void add(SpanCursor group) {
     int bucket = SpanRollup.bucket(group.durationNanos());
     int step = (int) ((group.startEpochNanos() - start) / stepNanos);
     spans[bucket][step] += group.count();
-    if (group.series().status() == Status.Code.ERROR) {
+    SpanFields codes = key -> group.attribute(StatusCodes.KEYS.indexOf(key)).orElse(null);
+    if (SpanOutcome.of(group.series().status(), codes) == SpanOutcome.FAILURE) {
       errors[bucket][step] += group.count();
     }
   }

@@ -8,6 +8,7 @@ import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -47,7 +48,9 @@ public record Heatmap(
     MatchingSpans spans = all.range().endEpochNanos() == Long.MAX_VALUE ? shrunk(all) : all;
     CellCounts counts = new CellCounts(spans.range(), maxSteps);
     boolean isComplete =
-        spans.sum(SpanGrouping.ofHistograms(counts.start(), counts.stepNanos()), counts::add);
+        spans.readWithCodes(
+            Optional.of(SpanGrouping.ofHistograms(counts.start(), counts.stepNanos())),
+            counts::add);
     OptionalLong estimatedUpTo = OptionalLong.empty();
     if (isSampled(spans)) {
       // A sample misses rare outliers, which are what a heatmap is read for.
@@ -55,7 +58,7 @@ public record Heatmap(
       isComplete &=
           spans
               .having(SpanPredicate.OnDuration.between(limit + 1, Long.MAX_VALUE))
-              .observe(counts::add);
+              .readWithCodes(Optional.empty(), counts::add);
       estimatedUpTo = limit < 0 ? estimatedUpTo : OptionalLong.of(limit);
     }
     List<Cell> cells = counts.cells();

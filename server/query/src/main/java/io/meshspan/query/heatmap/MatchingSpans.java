@@ -1,5 +1,6 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SpanFilter;
@@ -216,6 +217,17 @@ public final class MatchingSpans {
     return read(observer -> queries.sum(projection(), grouping, observer), consumer, () -> true);
   }
 
+  /** Sums by the grouping and by {@link StatusCodes#KEYS}; without one, reads single spans. */
+  boolean readWithCodes(Optional<SpanGrouping> grouping, Consumer<SpanCursor> consumer) {
+    SpanProjection codes = new SpanProjection(range, predicate, StatusCodes.KEYS);
+    return read(
+        observer ->
+            grouping.ifPresentOrElse(
+                it -> queries.sum(codes, it, observer), () -> queries.observe(codes, observer)),
+        consumer,
+        () -> true);
+  }
+
   private SpanProjection projection() {
     return SpanProjection.of(range, predicate);
   }
@@ -252,7 +264,8 @@ public final class MatchingSpans {
           TraceVisitor.asLongAs(
               shouldContinue,
               trace -> {
-                spansOf(trace).forEach(span -> consumer.accept(SpanCursor.of(span, List.of())));
+                spansOf(trace)
+                    .forEach(span -> consumer.accept(SpanCursor.of(span, StatusCodes.KEYS)));
                 return shouldContinue.getAsBoolean() ? Next.CONTINUE : Next.STOP;
               }));
     }

@@ -1,5 +1,6 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.heatmap.Differences.Difference;
 import io.meshspan.query.heatmap.Differences.FieldValue;
 import io.meshspan.store.model.Attribute;
@@ -53,6 +54,7 @@ final class ValueCounts {
       List.of("resource.service.name", "name", "status", "span.", "resource.service.", "resource.");
 
   private final Map<FieldValue, Count> counts = new HashMap<>();
+  private final OperationNames operations = new OperationNames();
   private final SplittableRandom traceMarks = new SplittableRandom(0);
   private final Total selected = new Total();
   private final Total other = new Total();
@@ -120,10 +122,10 @@ final class ValueCounts {
     }
   }
 
-  private static Set<FieldValue> valuesOf(List<Span> spans) {
+  private Set<FieldValue> valuesOf(List<Span> spans) {
     Set<FieldValue> values = new HashSet<>();
     for (Span span : spans) {
-      values.add(new FieldValue("name", span.name()));
+      values.add(new FieldValue("name", operations.of(span)));
       if (span.failed()) {
         values.add(new FieldValue("status", "error"));
       }

@@ -74,7 +74,7 @@ public final class SpanColumns {
         });
   }
 
-  List<String> keys() {
+  public List<String> keys() {
     return keys;
   }
 

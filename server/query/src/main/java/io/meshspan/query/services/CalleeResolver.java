@@ -1,5 +1,6 @@
 package io.meshspan.query.services;
 
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.services.Traffic.Destination;
@@ -106,7 +107,7 @@ final class CalleeResolver {
                 client
                     .flatMap(queries::calledBy)
                     .map(at -> ServiceReplica.of(at.process()).service()))
-        .or(() -> client.filter(Span::failed).flatMap(span -> lookBack(server, span)));
+        .or(() -> client.filter(SpanOutcome::hasError).flatMap(span -> lookBack(server, span)));
   }
 
   private Optional<Component> byName(Component server) {

@@ -76,7 +76,7 @@ public record FlameGraph(
     SpanPredicate ofService = new SpanPredicate.OnService(service::equals);
     SpanPredicate slow =
         SpanPredicate.OnDuration.between(minNanos, Long.MAX_VALUE)
-            .and(new SpanPredicate.OnName(each -> operation.map(each::equals).orElse(true)));
+            .and(operation.map(SpanPredicate::ofOperation).orElse(SpanPredicate.anything()));
     SpanPredicate stored =
         ofService.and(
             new SpanPredicate.Any(

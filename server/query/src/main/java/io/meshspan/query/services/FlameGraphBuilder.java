@@ -1,5 +1,6 @@
 package io.meshspan.query.services;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.query.Deadline;
@@ -34,6 +35,7 @@ final class FlameGraphBuilder implements TraceVisitor {
   /** Narrower frames cannot be seen. Their time stays in their parent. */
   private static final double MIN_SHARE = 0.005;
 
+  private final OperationNames operations = new OperationNames();
   private final Deadline deadline;
   private final Predicate<Span> isWanted;
   private final Node root = new Node(null, "", "");
@@ -130,12 +132,13 @@ final class FlameGraphBuilder implements TraceVisitor {
       boolean isConsumer = span.kind() == SpanKind.CONSUMER;
       if (parent != TraceTree.NONE && nodeOf[parent] != null && !isConsumer) {
         nodeOf[i] =
-            nodeOf[parent].child("span", span.name() + (isEntry ? " on " + span.service() : ""));
+            nodeOf[parent].child(
+                "span", operations.of(span) + (isEntry ? " on " + span.service() : ""));
       } else if ((isEntry || isConsumer || span.kind() == SpanKind.SERVER)
           && isWanted.test(span)
           && !SpanFacts.isReport(span)) {
         requests++;
-        nodeOf[i] = root.child("span", span.name());
+        nodeOf[i] = root.child("span", operations.of(span));
       }
       if (nodeOf[i] != null) {
         add(SelfTime.of(span, tree.children(i)), nodeOf[i]);

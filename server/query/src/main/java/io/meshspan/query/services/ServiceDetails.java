@@ -60,7 +60,7 @@ public record ServiceDetails(
   /** The time breakdown after and before the dividing time. */
   public record Times(TimeBreakdown now, TimeBreakdown before) {}
 
-  /** The requests or calls with one span name. */
+  /** The requests or calls of one operation. */
   public record Operation(String name, @JsonUnwrapped Summary summary) {}
 
   /** The calls from a caller, or to a callee. */

@@ -99,8 +99,9 @@ final class ServiceDetailsQuery {
             : traffic.calls.stream().map(ServiceCall::measurement);
     Periods periods = periodsOf.apply(subject, measured.mapToLong(Measurement::startEpochNanos));
     List<String> nodes = nodesOf(traffic.requests, scope.inMesh(subject.mesh()));
+    List<ServiceRequest> counted = ServiceRequest.counted(traffic.requests, queries.classifier());
     return new ServiceDetailsQuery(range, periods, reader.scale(), names)
-        .describe(name, subject, traffic, nodes, reader.precision());
+        .describe(name, subject, traffic, counted, nodes, reader.precision());
   }
 
   private static List<String> nodesOf(List<ServiceRequest> requests, QueryService ofMesh) {
@@ -115,7 +116,12 @@ final class ServiceDetailsQuery {
   }
 
   private ServiceDetails describe(
-      String name, Component subject, Traffic traffic, List<String> nodes, Precision precision) {
+      String name,
+      Component subject,
+      Traffic traffic,
+      List<ServiceRequest> counted,
+      List<String> nodes,
+      Precision precision) {
     List<ServiceCall> incoming =
         traffic.calls.stream().filter(each -> each.callee().equals(subject)).toList();
     List<ServiceCall> outgoing =
@@ -128,14 +134,14 @@ final class ServiceDetailsQuery {
             : operations(incoming, ServiceCall::operation, ServiceCall::measurement, this::ofCalls);
     List<Neighbour> callers = neighbours(incoming, ServiceCall::caller);
     List<Neighbour> callees = neighbours(outgoing, ServiceCall::callee);
-    List<Version> versions = versions(requests);
+    List<Version> versions = versions(counted);
     return new ServiceDetails(
         name,
         subject,
         range,
         periods.now().startEpochNanos(),
         steps.nanos(),
-        subject.isService() ? ofRequests(requests) : ofCalls(incoming),
+        subject.isService() ? ofRequests(counted) : ofCalls(incoming),
         operations,
         moreOperations,
         callers,

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
@@ -88,7 +89,14 @@ public record ServiceMap(
 
     // A scan that has skipped steps has no trends.
     List<Node> nodes =
-        nodes(traffic, all, names, range, reader.scale(), hasTrends && reader.scale() <= 1);
+        nodes(
+            traffic,
+            queries.classifier(),
+            all,
+            names,
+            range,
+            reader.scale(),
+            hasTrends && reader.scale() <= 1);
     List<Node> shown = nodes.stream().limit(MAX_NODES).toList();
     Set<Component> ends = new HashSet<>();
     shown.forEach(node -> ends.add(node.component()));
@@ -121,6 +129,7 @@ public record ServiceMap(
 
   private static List<Node> nodes(
       Traffic traffic,
+      FamilyClassifier families,
       Set<Component> all,
       ComponentNames names,
       TimeRange range,
@@ -132,7 +141,8 @@ public record ServiceMap(
         traffic.calls.stream().collect(groupingBy(ServiceCall::callee));
     List<Node> nodes = new ArrayList<>();
     for (Component each : all) {
-      List<ServiceRequest> served = requests.getOrDefault(each, List.of());
+      List<ServiceRequest> own = requests.getOrDefault(each, List.of());
+      List<ServiceRequest> served = ServiceRequest.counted(own, families);
       List<ServiceCall> calls = incoming.getOrDefault(each, List.of());
       boolean isCalled = calls.stream().anyMatch(call -> !call.caller().equals(each));
       nodes.add(
@@ -140,7 +150,7 @@ public record ServiceMap(
               names.of(each),
               each,
               each.isService() && (!isCalled || mostHaveNoCaller(served)),
-              ServiceRequest.countReplicas(served),
+              ServiceRequest.countReplicas(own),
               Figures.of(
                   each.isService()
                       ? served.stream().map(ServiceRequest::measurement)

@@ -1,5 +1,6 @@
 package io.meshspan.query.services;
 
+import io.meshspan.query.FamilyClassifier;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ record ServiceRequest(
     String operation,
     Measurement measurement,
     boolean hasCaller,
+    boolean isJob,
     List<Wait> waits) {
 
   /**
@@ -22,6 +24,16 @@ record ServiceRequest(
    * @param networkNanos the part of {@code nanos} outside of the server's span
    */
   record Wait(ServiceCall call, long nanos, long networkNanos) {}
+
+  /**
+   * Those that a service's figures count. As in the diagnosis, its jobs count only if it serves no
+   * requests: they would hide that all requests fail.
+   */
+  static List<ServiceRequest> counted(List<ServiceRequest> all, FamilyClassifier families) {
+    return all.stream().anyMatch(it -> !it.isJob && families.isUntyped(it.operation))
+        ? all.stream().filter(it -> !it.isJob || !families.isUntyped(it.operation)).toList()
+        : all;
+  }
 
   static int countReplicas(List<ServiceRequest> requests) {
     return (int) requests.stream().map(each -> each.replica().key()).distinct().count();

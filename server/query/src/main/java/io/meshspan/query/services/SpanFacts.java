@@ -2,6 +2,8 @@ package io.meshspan.query.services;
 
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.SamplingThreshold;
@@ -20,10 +22,6 @@ public final class SpanFacts {
           AttributeNames.RAFT_FOLLOWER_ID,
           AttributeNames.LEDGER_SYNC_PEER,
           AttributeNames.SPIFFE_SERVER_ID);
-
-  /** {@code status} is Micrometer's key. */
-  private static final List<String> HTTP_STATUS_KEYS =
-      List.of("http.response.status_code", "http.status_code", "status");
 
   private static final List<String> MESSAGING_OPERATION_KEYS =
       List.of("messaging.operation.type", "messaging.operation");
@@ -68,7 +66,8 @@ public final class SpanFacts {
   static boolean reads(String key) {
     return CallTarget.reads(key)
         || PEER_KEYS.contains(key)
-        || HTTP_STATUS_KEYS.contains(key)
+        || StatusCodes.reads(key)
+        || OperationNames.KEYS.contains(key)
         || MESSAGING_OPERATION_KEYS.contains(key)
         || key.equals(AttributeNames.RAFT_PROTOCOL);
   }
@@ -88,18 +87,6 @@ public final class SpanFacts {
   /** Whether all spans with this name are reports. */
   public static boolean isReport(String name) {
     return REPORTS.contains(name) || FamilyClassifier.isRuntime(name);
-  }
-
-  /** HTTP 5xx is a failure and 4xx is not, regardless of the span's status. */
-  static boolean failed(Span span) {
-    String status = first(span, HTTP_STATUS_KEYS);
-    boolean isHttp =
-        status.length() == 3
-            && Character.isDigit(status.charAt(1))
-            && (span.kind() == SpanKind.SERVER || span.kind() == SpanKind.CLIENT);
-    return (isHttp && status.charAt(0) >= '4' && status.charAt(0) <= '5')
-        ? status.charAt(0) == '5'
-        : span.failed();
   }
 
   /** The inverse of the sampling probability in the trace state: 4 for {@code ot=th:c}. */

@@ -2,6 +2,7 @@ package io.meshspan.query.services;
 
 import static io.meshspan.query.traceql.evaluate.TraceTree.NONE;
 
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.TimeRange;
@@ -46,10 +47,10 @@ final class TraceAnalysis {
 
     WaitingTime waiting;
 
-    Node(Span span, ServiceReplica replica) {
+    Node(Span span, Traffic traffic) {
       this.span = span;
-      this.replica = replica;
-      this.operation = span.name();
+      this.replica = traffic.replica(span.resource());
+      this.operation = traffic.operations.of(span);
     }
 
     Component service() {
@@ -79,7 +80,7 @@ final class TraceAnalysis {
   private void run(TraceTree tree) {
     Node[] nodes = new Node[tree.size()];
     for (int i : tree.preOrder()) {
-      Node node = new Node(tree.span(i), traffic.replica(tree.span(i).resource()));
+      Node node = new Node(tree.span(i), traffic);
       nodes[i] = node;
       node.parent = tree.parent(i) == NONE ? null : nodes[tree.parent(i)];
       if (isRequest(node)) {
@@ -225,10 +226,10 @@ final class TraceAnalysis {
   private void addClientSpan(Node node, Component callee, long servedNanos) {
     // An RPC may fail in an HTTP response that succeeds.
     boolean failed =
-        SpanFacts.failed(node.span)
+        SpanOutcome.isFailure(node.span)
             || (node.wrapper != null
                 && node.wrapper.nested == 1
-                && SpanFacts.failed(node.wrapper.span));
+                && SpanOutcome.isFailure(node.wrapper.span));
     ServiceCall call =
         new ServiceCall(node.service(), callee, node.operation, measure(node.span, failed));
     addCall(call, node.request, servedNanos);
@@ -252,14 +253,14 @@ final class TraceAnalysis {
 
   /** Derives the call from the callee's span. */
   private void addCallWithoutClientSpan(Node node) {
-    Measurement measurement = measure(node.span, SpanFacts.failed(node.span));
+    Measurement measurement = measure(node.span, SpanOutcome.isFailure(node.span));
     ServiceCall call =
         new ServiceCall(node.parent.service(), node.service(), node.operation, measurement);
     addCall(call, node.parent.request, node.span.durationNanos());
   }
 
   private void addRequest(Node node) {
-    Measurement measurement = measure(node.span, SpanFacts.failed(node.span));
+    Measurement measurement = measure(node.span, SpanOutcome.isFailure(node.span));
     Node parent = node.parent;
     boolean isConsumer = node.span.kind() == SpanKind.CONSUMER;
     boolean hasCaller = true;
@@ -274,9 +275,12 @@ final class TraceAnalysis {
     } else {
       hasCaller = parent != null;
     }
+    SpanKind kind = node.span.kind();
+    boolean isJob =
+        parent == null && !isConsumer && kind != SpanKind.SERVER && kind != SpanKind.UNSPECIFIED;
     traffic.requests.add(
         new ServiceRequest(
-            node.replica, node.operation, measurement, hasCaller, node.waiting.waits()));
+            node.replica, node.operation, measurement, hasCaller, isJob, node.waiting.waits()));
   }
 
   private Measurement measure(Span span, boolean failed) {

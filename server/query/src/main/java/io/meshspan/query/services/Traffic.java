@@ -1,5 +1,7 @@
 package io.meshspan.query.services;
 
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
@@ -20,6 +22,7 @@ final class Traffic {
   /** The maximum number of addresses for which an example span is kept. */
   private static final int MAX_EXAMPLES = 2_000;
 
+  final OperationNames operations = new OperationNames();
   final List<ServiceRequest> requests = new ArrayList<>();
   final List<ServiceCall> calls = new ArrayList<>();
   final List<LinkedMessage> linkedMessages = new ArrayList<>();
@@ -69,7 +72,9 @@ final class Traffic {
 
   void addUnanswered(Component server, Span client) {
     Span known = unanswered.get(server);
-    if (known == null ? unanswered.size() < MAX_EXAMPLES : client.failed() && !known.failed()) {
+    if (known == null
+        ? unanswered.size() < MAX_EXAMPLES
+        : SpanOutcome.hasError(client) && !SpanOutcome.hasError(known)) {
       unanswered.put(server, client);
     }
   }

@@ -8,7 +8,6 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.SpanKind;
-import io.meshspan.store.model.Status;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.node.CallTarget;
 import java.time.Duration;
@@ -74,7 +73,7 @@ final class TrafficReader {
   Traffic readService(String name) {
     Traffic traffic = readFirst(new SpanPredicate.OnService(name::equals));
     List<SpanPredicate> signs = new ArrayList<>();
-    signs.add(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)));
+    signs.add(SpanPredicate.failure());
     for (String key : SpanFacts.PEER_KEYS) {
       signs.add(
           new SpanPredicate.OnAttribute(

@@ -66,6 +66,31 @@ final class OperationChangesTest {
   }
 
   @Test
+  void manyClientErrorsDoNotHideFailures() {
+    every(
+        0.25,
+        second -> {
+          int status = second % 0.5 != 0 ? 404 : second >= 330 && second % 1 == 0 ? 500 : 200;
+          script.span(second, "shop a", "GET /cart", "status=" + status);
+        });
+
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .contains("GET /cart failed 70 of 2", "times: HTTP 500");
+  }
+
+  @Test
+  void aRouteThatTurnsToClientErrorsIsRejected() {
+    every(1, at -> script.span(at, "shop a", "GET /cart", "status=" + (at < 330 ? 200 : 401)));
+
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .endsWith("GET /cart was rejected 70 of 70 times: HTTP 401");
+  }
+
+  @Test
   void aDelayIsOneLineWhereTheTimeIsSpent() {
     every(1, second -> request(second, second >= 330 && second < 360 ? 0.5 : 0.01));
 
@@ -322,7 +347,7 @@ final class OperationChangesTest {
                 .span(second, "web a", "GET /", "")
                 .status(second >= 330 ? FAILED : Status.UNSET));
     for (int i = 0; i < 2_500; i++) {
-      script.span(310 + i / 250, "web a", "GET /item/" + i % 250, "");
+      script.span(310 + i / 250, "web a", "GET /item/n" + i % 250, "");
     }
 
     assertThat(script.text())

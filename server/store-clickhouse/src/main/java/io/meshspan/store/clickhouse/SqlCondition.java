@@ -127,7 +127,14 @@ record SqlCondition(
 
     String translate(SpanPredicate predicate) {
       if (predicate instanceof SpanPredicate.All all) {
-        return all(all.of().stream().map(this::translate).toList());
+        boolean wasExact = isExact;
+        String where = all(all.of().stream().map(this::translate).toList());
+        isExact |= wasExact && where.equals(FALSE);
+        return where;
+      } else if (predicate instanceof SpanPredicate.Not not) {
+        var unused = translate(not.of()); // collects the keys that the residual reads
+        isExact = false;
+        return TRUE;
       } else if (predicate instanceof SpanPredicate.Any any) {
         return any(any.of().stream().map(this::translate).toList());
       } else if (predicate instanceof SpanPredicate.WithRelative related) {

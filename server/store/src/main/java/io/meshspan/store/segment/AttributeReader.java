@@ -88,6 +88,11 @@ final class AttributeReader {
     return numbers;
   }
 
+  /** Whether any span of the segment has the attribute. */
+  boolean hasColumn() {
+    return !columns.isEmpty();
+  }
+
   /** Assigns ids to the rows whose value is in one column. Each distinct value is decoded once. */
   private void number(
       int columnIndex, BitSet rows, ToIntFunction<Optional<AttributeValue>> idOf, int[] into) {

@@ -80,6 +80,13 @@ interface CompiledPredicate {
       return new AllOf(all.of().stream().map(each -> of(each, tables, completeTraces)).toList());
     } else if (test instanceof SpanPredicate.Any any) {
       return new AnyOf(any.of().stream().map(each -> of(each, tables, completeTraces)).toList());
+    } else if (test instanceof SpanPredicate.Not not) {
+      CompiledPredicate operand = of(not.of(), tables, completeTraces);
+      return block -> {
+        BitSet rows = operand.rows(block);
+        rows.flip(0, block.rows());
+        return rows;
+      };
     } else if (test instanceof SpanPredicate.WithRelative related) {
       return new RelativePredicate(
           of(related.self(), tables, completeTraces),

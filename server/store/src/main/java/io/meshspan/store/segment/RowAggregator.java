@@ -137,7 +137,9 @@ public final class RowAggregator {
     int[][] valuesOfRows = new int[attributes.length][];
     for (int key = 0; key < attributes.length; key++) {
       valuesOfRows[key] = attributes[key].numbers(block, rows, this::numberOf);
-      combine(numbers, selected, valuesOfRows[key], combinations[key]);
+      if (attributes[key].hasColumn()) {
+        combine(numbers, selected, valuesOfRows[key], combinations[key]);
+      }
     }
     group(numbers, selected, starts, durations);
     for (int i = nextNew(numbers, 0); i < numbers.length; i = nextNew(numbers, i + 1)) {

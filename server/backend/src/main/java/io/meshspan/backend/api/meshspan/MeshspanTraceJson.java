@@ -3,6 +3,7 @@ package io.meshspan.backend.api.meshspan;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.backend.api.findings.TraceIncident;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.ServiceCount;
@@ -170,12 +171,17 @@ final class MeshspanTraceJson {
     writeText("follower", Followers.awaitedIn(span).orElse(""), json);
     json.writeStringField("startUnixNano", Long.toString(span.startEpochNanos()));
     json.writeStringField("durationNano", Long.toString(span.durationNanos()));
+    boolean isFailedByCode = !span.failed() && SpanOutcome.isFailure(span);
     if (!isCompact
+        || isFailedByCode
         || span.status().code() != Status.Code.UNSET
         || !span.status().message().isEmpty()) {
       json.writeObjectFieldStart("status");
       json.writeStringField("code", span.status().code().name());
       writeText("message", span.status().message(), json);
+      if (isFailedByCode) {
+        json.writeBooleanField("failedByCode", true);
+      }
       json.writeEndObject();
     }
     writeText("traceState", span.traceState(), json);

@@ -53,7 +53,7 @@
  *       "kind":"INTERNAL|SERVER|CLIENT|PRODUCER|CONSUMER"?,
  *       "service":"node-1","nodeId":"node-1"?,"instance":"n2"?,"family":"raft",
  *       "called":{"service":"etcd","instance":"n2"?,"nodeId":"node-1"?}?,"startUnixNano":"…","durationNano":"…",
- *       "status":{"code":"UNSET|OK|ERROR","message":"…"?},"traceState":"…"?,
+ *       "status":{"code":"UNSET|OK|ERROR","message":"…"?,"failedByCode":true?},"traceState":"…"?,
  *       "attributes":[A],"droppedAttributes":2?,
  *       "events":[{"name":"raft.vote","timeUnixNano":"…","attributes":[A],"droppedAttributes":1?}],"droppedEvents":1?,
  *       "links":[{"traceId":"…32","spanId":"…16","name":"raft.commit"?,"service":"node-1"?,"traceState":"…"?,

@@ -13,9 +13,9 @@ import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.consumers.PartitionLag;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
-import io.meshspan.store.model.Status;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +69,7 @@ public final class ConsumerSpans {
     if (span.kind() != SpanKind.CONSUMER) {
       return;
     }
-    boolean isFailed = span.status().code() == Status.Code.ERROR;
+    boolean isFailed = SpanOutcome.hasError(span);
     if (!isFailed && (span.durationNanos() < SLOW || isPoll(span))) {
       return;
     }

@@ -15,6 +15,7 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.HashMap;
@@ -98,7 +99,7 @@ public final class SlowReplicaRule implements Rule {
     // A failed request has usually waited for a timeout.
     if (!node.service().hasReplicas()
         || span.kind() != SpanKind.SERVER
-        || span.failed()
+        || SpanOutcome.hasError(span)
         || span.name().length() > MAX_NAME
         || !node.isUp()) {
       return;

@@ -4,6 +4,7 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Aliases;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
@@ -110,7 +111,7 @@ public final class ContactFinder {
             span.durationNanos(),
             now,
             type,
-            span.failed(),
+            SpanOutcome.isFailure(span),
             !sharesId && span.parent().isEmpty()));
     untyped += type == ChildSpan.Type.UNTYPED ? 1 : 0;
   }

@@ -4,8 +4,8 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
 import io.meshspan.diagnosis.support.BoundedMap;
-import io.meshspan.diagnosis.support.OperationNames;
 import io.meshspan.diagnosis.support.SpanKeys;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.CallTarget;

@@ -4,7 +4,9 @@ import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.SpanRef;
-import io.meshspan.diagnosis.support.Attributes;
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.CallTarget;
 import java.util.ArrayDeque;
@@ -29,9 +31,8 @@ final class UnansweredCalls {
   private SpanRef last;
 
   void add(Span span, Node caller, long now) {
-    if (span.failed()
-        && Attributes.text(span, "http.response.status_code").isEmpty()
-        && Attributes.text(span, "http.status_code").isEmpty()
+    if (SpanOutcome.isFailure(span)
+        && StatusCodes.http(SpanFields.of(span)) == 0
         && CallTarget.of(span).map(each -> each.type() == CallTarget.Type.SERVER).orElse(true)) {
       times.addLast(now);
       last = SpanRef.of(span, caller.name());

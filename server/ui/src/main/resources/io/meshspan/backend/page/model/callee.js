@@ -11,7 +11,7 @@
  */
 
 // Current names of the conventions first, then those that older instrumentations write.
-const PEER = ['service.peer.name', 'peer.service'];
+const PEER = ['server.service.name', 'service.peer.name', 'peer.service'];
 const DATABASE = ['db.system.name', 'db.system'];
 const DATABASE_PART = ['db.namespace', 'db.name', 'db.collection.name', 'db.sql.table', 'db.mongodb.collection'];
 const BROKER = ['messaging.system.name', 'messaging.system'];

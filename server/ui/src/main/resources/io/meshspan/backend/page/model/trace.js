@@ -116,7 +116,7 @@ function callees({spans, parent, place}, registry) {
 const ANSWERS = new Set(['SERVER', 'CONSUMER']);
 
 /** @param {any} span */
-export const isError = span => span.status?.code === 'ERROR';
+export const isError = span => span.status?.code === 'ERROR' || Boolean(span.status?.failedByCode);
 
 /** @param {string} level of a log, or the name of an event */
 export const isSevere = level => /^(error|fatal|severe|exception)/i.test(level);

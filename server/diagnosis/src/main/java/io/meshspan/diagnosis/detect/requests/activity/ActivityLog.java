@@ -4,11 +4,11 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.OperationNames;
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.TraceId;

@@ -24,6 +24,7 @@ import io.meshspan.diagnosis.topology.Place;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.store.model.TraceId;
 import java.time.Duration;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds operations whose requests no longer end. Other rules see a request only at its end. */
@@ -45,12 +45,6 @@ public final class HangingRequestRule implements Rule {
 
   /** Single requests that got stuck over days do not add up to an incident. */
   private static final long RECENT = 10 * MINUTE;
-
-  /**
-   * A span that gets its route only at its end has no baseline. No route should be blocked so long.
-   */
-  private static final Pattern WITHOUT_ROUTE =
-      Pattern.compile("(?i)(http )?(get|post|put|patch|delete)");
 
   /** A restarted service may hang again soon, and reports that after 10 s. */
   private static final long HOLD = 45 * SECOND;
@@ -115,9 +109,9 @@ public final class HangingRequestRule implements Rule {
     OperationStats operation = graph.knownOperation(service, criterion.name());
     long servedAt = service.failures.detector.lastObservedAt();
     long completedAt =
-        operation != null
-            ? operation.failures.detector.lastObservedAt()
-            : WITHOUT_ROUTE.matcher(criterion.name()).matches() ? servedAt : value[1];
+        OperationNames.lacksRoute(criterion.name())
+            ? servedAt
+            : operation != null ? operation.failures.detector.lastObservedAt() : value[1];
     Node node = nodes.named(open.mesh(), criterion.node()).filter(Node::isUp).orElse(null);
     if (node != null
         && node.process() != null
@@ -139,9 +133,10 @@ public final class HangingRequestRule implements Rule {
         open.stream()
             .flatMap(each -> each.criteria().stream())
             .anyMatch(each -> each.name().equals(request.ref().name()));
+    // A span that gets its route only at its end has no baseline. No route should block so long.
     boolean isUnusual =
         operation == null
-            ? WITHOUT_ROUTE.matcher(request.ref().name()).matches()
+            ? OperationNames.lacksRoute(request.ref().name())
                 && request.samples().stream()
                     .limit(1)
                     .anyMatch(

@@ -8,16 +8,18 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.coverage.BlindSpots;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Environments;
-import io.meshspan.diagnosis.support.OperationNames;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.Figure;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.CallTarget;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -47,6 +49,7 @@ public final class RequestGraph {
   private final BoundedMap<EdgeKey, Edge> edges;
   private final BoundedMap<OperationKey, OperationStats> operations;
   private final BoundedMap<CallKey, CallStats> calls;
+  private final OperationNames names = new OperationNames();
   private final SpanBudget budget = new SpanBudget();
   private final Consumer<Deployment> onDeployment;
   private long cleanedAt = NEVER;
@@ -207,9 +210,23 @@ public final class RequestGraph {
     return stats;
   }
 
-  /** Returns null unless a request of this operation has ended. */
+  /** Renames a server span that lacks a route, so that all rules see its operation. */
+  public Span withRoute(Span span) {
+    return span.kind() == SpanKind.SERVER && OperationNames.lacksRoute(span.name())
+        ? span.toBuilder().name(names.of(span)).build()
+        : span;
+  }
+
+  /**
+   * Returns null unless a request of this operation has ended. The report of an open request has no
+   * path, so a name without a route stands for the slowest of its routes.
+   */
   public OperationStats knownOperation(TracedService service, String name) {
-    return operations.get(new OperationKey(service, name));
+    return names.routesOf(service.name(), name).stream()
+        .map(route -> operations.get(new OperationKey(service, route)))
+        .filter(it -> it != null && (it.isLongPoll || it.totalTime.isKnown()))
+        .max(Comparator.comparingLong(it -> it.isLongPoll ? Long.MAX_VALUE : it.totalTime.median()))
+        .orElseGet(() -> operations.get(new OperationKey(service, name)));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -137,7 +138,7 @@ final class Schedule {
     isSampled = !node.sampling().keepsAll();
     last = SpanRef.of(span, node.name());
     isCall = span.kind() == SpanKind.CLIENT;
-    if (span.failed() && !isCall) { // failing calls have their own findings
+    if (!isCall && SpanOutcome.isFailure(span)) { // failing calls have their own findings
       failures++;
       error = SpanErrors.of(span);
       return latest;

@@ -201,7 +201,7 @@ final class CallScorer {
     // A client that times out cancels its call, and only the enclosing request has the reason.
     boolean isCancelled = call.error.startsWith("CancellationException") && request.span.failed();
     String error = isCancelled ? SpanErrors.of(request.span) : call.error;
-    Outcome outcome = isCancelled && SpanOutcomes.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
+    Outcome outcome = isCancelled && Outcome.isTimeout(error) ? Outcome.TIMEOUT : call.outcome;
     return new BadRequest(
         request.ref(call), call.end, call.name, 0, 0, outcome, error, edge.callee, narrowest);
   }

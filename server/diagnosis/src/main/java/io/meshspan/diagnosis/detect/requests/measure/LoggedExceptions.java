@@ -2,6 +2,7 @@ package io.meshspan.diagnosis.detect.requests.measure;
 
 import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.diagnosis.support.SpanKeys;
+import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
@@ -36,7 +37,7 @@ final class LoggedExceptions {
   }
 
   static boolean isMissingIn(Span span) {
-    return span.failed() && SpanErrors.exception(span).isEmpty();
+    return SpanOutcome.hasError(span) && span.lastException().isEmpty();
   }
 
   /** Returns the span with its logged exception as an event, or unchanged. */

@@ -5,7 +5,8 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.detect.requests.graph.OperationStats;
 import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.diagnosis.support.SpanErrors;
+import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.model.Span;
 import java.util.regex.Pattern;
 
@@ -48,7 +49,7 @@ public final class LongPolls {
     }
     return operation.unroundTimes < 0
         || isNamedLikeOne(span.name())
-        || SpanErrors.httpStatus(span) == SWITCHING_PROTOCOLS
+        || StatusCodes.http(SpanFields.of(span)) == SWITCHING_PROTOCOLS
         || Attributes.text(span, "http.response.header.content-type").contains("event-stream");
   }
 }

@@ -60,17 +60,17 @@ final class RequestScorer {
   }
 
   void score(Request request, long now) {
+    Outcome outcome = Outcome.of(request.span, false);
     if (request.isJob()) {
       if (!request.service().servesRequests) {
-        count(request, SpanOutcomes.ofRequest(request.span), request.span.durationNanos(), now);
+        count(request, outcome, request.span.durationNanos(), now);
       }
-      List<CallScorer.Scored> scored = calls.score(request, null, request.span.failed(), now);
+      List<CallScorer.Scored> scored = calls.score(request, null, outcome.isFailure(), now);
       onScored.accept(request.scored(null, false, scored, now));
       return;
     }
     OperationStats operation = graph.operation(request.service(), request.span.name(), now);
     operation.enteredAt = request.span.parent().isEmpty() ? now : operation.enteredAt;
-    Outcome outcome = SpanOutcomes.ofRequest(request.span);
     long ownTime = request.ownTime();
     if (outcome == Outcome.SUCCESS
         && !operation.isLongPoll

@@ -3,6 +3,8 @@ package io.meshspan.diagnosis.detect.requests.measure;
 import io.meshspan.diagnosis.detect.requests.graph.FeatureComparison;
 import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.requests.OperationNames;
+import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
@@ -36,10 +38,14 @@ public final class SpanReducer {
   }
 
   private static boolean isRead(Span span, Attribute attribute) {
-    return SpanOutcomes.KEYS.contains(attribute.key())
+    return StatusCodes.reads(attribute.key())
+        || attribute.key().equals(StatusCodes.ERROR_TYPE)
         || switch (span.kind()) {
           case SERVER, CONSUMER, UNSPECIFIED ->
-              FeatureComparison.isComparable(attribute) || CallTarget.reads(attribute.key());
+              FeatureComparison.isComparable(attribute)
+                  || (OperationNames.lacksRoute(span.name())
+                      && OperationNames.KEYS.contains(attribute.key()))
+                  || CallTarget.reads(attribute.key());
           case CLIENT, PRODUCER ->
               CallTarget.reads(attribute.key())
                   || (span.parent().isEmpty()

@@ -2,7 +2,6 @@ package io.meshspan.diagnosis.detect.requests.measure;
 
 import io.meshspan.diagnosis.detect.requests.graph.Outcome;
 import io.meshspan.diagnosis.detect.requests.graph.ServiceProcess;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.topology.contact.ChildSpan;
@@ -67,17 +66,8 @@ final class Step {
   }
 
   void readOutcome(Span span) {
-    // OpenTracing's clients often record the status of a response, but no error.
-    boolean hasFailed =
-        span.failed()
-            || (mayHaveServerSpan() && Attributes.number(span, "http.status_code") >= 500);
-    this.error = hasFailed ? SpanErrors.of(span) : "";
-    this.outcome =
-        !hasFailed
-            ? Outcome.SUCCESS
-            : isCall
-                ? SpanOutcomes.ofFailedCall(span, SpanErrors.types(span) + " " + error)
-                : Outcome.SERVER_ERROR;
+    this.outcome = Outcome.of(span, isCall);
+    this.error = span.failed() || outcome.isFailure() ? SpanErrors.of(span) : "";
   }
 
   /** Whether either end of a call reports a failure. */
