@@ -317,4 +317,12 @@ final class NodeRecoveryTest {
     }
     assertEndsWithItsFault(backendOfRing(520), "slow-replica");
   }
+
+  @Test
+  void aSlowPeerIsNotResolvedBecauseOneOfItsTwoWitnessesHasStopped() {
+    ring.peerStatus(100, 400, "n1", "n2", "peer.wait", 0.3);
+    ring.peerStatus(100, 250, "n3", "n2", "peer.wait", 0.3);
+    ring.stop(250, "n3");
+    assertEndsWithItsFault(backendOfRing(520), "slow-replica");
+  }
 }

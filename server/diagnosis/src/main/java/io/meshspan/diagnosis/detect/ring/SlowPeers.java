@@ -95,7 +95,8 @@ final class SlowPeers {
 
   /** Late answers are no recovery, even if the other nodes have become as slow. */
   Health healthOf(FindingReport open, long now) {
-    int minWitnesses = open.confidence() == Confidence.VERY_LIKELY ? 2 : 1;
+    long comparable = ring.serving(now).stream().filter(it -> isComparable(it.name(), now)).count();
+    int minWitnesses = open.confidence() == Confidence.VERY_LIKELY && comparable > 2 ? 2 : 1;
     Predicate<String> isLate =
         name ->
             byPeer.containsKey(name)
