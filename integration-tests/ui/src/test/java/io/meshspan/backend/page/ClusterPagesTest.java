@@ -56,7 +56,7 @@ class ClusterPagesTest {
   }
 
   @Test
-  void theOldAddressLeadsToTheBrokerThatCausesAProblem() {
+  void theFamilysAddressLeadsToTheBrokerThatCausesAProblem() {
     person.opens("/protocols/replication" + range);
 
     person.seesAtAddress("/brokers" + range);
@@ -118,10 +118,9 @@ class ClusterPagesTest {
   }
 
   @Test
-  void anOldLinkToAPartitionShowsItsReplicationAndAFetchOpensItsTrace() {
-    person.opens("/protocols/replication" + range + "&topic=orders-3");
+  void aPartitionShowsItsReplicationAndAFetchOpensItsTrace() {
+    person.opens("/topic" + range + "&name=orders-3&details=on");
 
-    person.seesAtAddress("/topic" + range + "&name=orders-3");
     person.sees("orders-3 kafka-3 kafka-2 completed 321 ms");
     assertThat(person.text()).doesNotContain("payments");
     person.does("all(document, '[role=application][aria-label^=Replication]')[0].focus()");

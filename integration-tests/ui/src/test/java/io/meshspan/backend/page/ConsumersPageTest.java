@@ -89,8 +89,8 @@ class ConsumersPageTest {
   }
 
   @Test
-  void anOldLinkToATopicsReadersFiltersTheGroups() {
-    person.opens("/protocols/consumer_group" + range + "&topic=search");
+  void theFamilysAddressLeadsToTheGroupsAndKeepsItsFilter() {
+    person.opens("/protocols/consumer_group" + range + "&filter=search");
 
     person.seesAtAddress("/consumers" + range + "&filter=search");
     person.sees("Lag of search");
@@ -139,7 +139,7 @@ class ConsumersPageTest {
 
   @Test
   void theGroupStaysSelectedWhenAnInvalidTimeIsRemoved() {
-    person.opens("/protocols/consumer_group?group=billing&range=never");
+    person.opens("/group?name=billing&range=never");
     person.clicks("button.clear");
 
     person.sees("Lag of billing");

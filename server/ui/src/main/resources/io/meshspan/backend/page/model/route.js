@@ -2,7 +2,6 @@
 // The URL is the state of a view: what a reader can share is read from it and written to it.
 import {BASE} from '../early-request.js';
 import {fromJaeger} from './jaeger-links.js';
-import {fromOldPages} from './moved-pages.js';
 import {TIME_DEFAULTS} from './time-range.js';
 import {fromIso} from './typed-time.js';
 
@@ -61,7 +60,7 @@ export function normalize(url) {
   if (url.pathname !== '/trace/') url.pathname = url.pathname.replace(/\/+$/, '');
   fromJaeger(url);
   fromDiagnosis(url);
-  fromOldPages(url);
+  if (url.pathname === '/protocols/consumer_group') url.pathname = '/consumers'; // the page of that family
   if (url.pathname === '/protocols') url.pathname = '/protocols/';
   if (url.pathname === '/' && SEARCH.some(key => url.searchParams.has(key))) url.pathname = '/traces';
   const {pathname, searchParams} = url;

@@ -37,7 +37,7 @@ export async function load({node}, scope, signal) {
   return {...loaded, brokers: loadedFrom(answer.groups.length > 0 ? [{node: '', mesh: ''}] : [], answer)};
 }
 
-/** Earlier versions showed brokers at this address. @param {import('./family.js').Data} data */
+/** Brokers share the family, and have their own page. @param {import('./family.js').Data} data */
 export const forwardsTo = ({brokers}) => (brokers?.items.length ? '/brokers' : undefined);
 
 /** @param {{rings: Ring[]}} items @param {Selection} selection */
