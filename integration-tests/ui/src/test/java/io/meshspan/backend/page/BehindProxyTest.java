@@ -91,8 +91,8 @@ class BehindProxyTest {
       person.seesAtAddress(nginx.url("/incidents"));
       person.goesBack();
       person.sees("A mark opens its trace");
-      person.opens("/diagnosis?incident=1");
-      person.seesAtAddress(nginx.url("/incident/1"));
+      person.opens("/dependencies");
+      person.seesAtAddress(nginx.url("/services"));
       person.hasNoComplaintFromTheBrowser();
 
       person.opens("/traces");

@@ -83,9 +83,8 @@ class IncidentPageTest {
   }
 
   @Test
-  void theLinkOfAnOldAlertOpensItsIncidentWhoseEvidenceOpensASpan() {
-    person.opens("/diagnosis?range=1s&incident=" + StoredFindings.SLOW_DISK);
-    person.seesAtAddress("/incident/" + StoredFindings.SLOW_DISK);
+  void theLinkOfAnAlertOpensItsIncidentWhoseEvidenceOpensASpan() {
+    person.opens("/incident/" + StoredFindings.SLOW_DISK + "?range=1s");
     person.sees("Slow Raft log writes: riga");
     person.sees("raft.log_replicate on riga, 300 ms");
 

@@ -285,18 +285,10 @@ class ModelTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/?range=1h&start=5&end=9, /?range=1h&from=5&to=9",
-    "/services?start=5&end=9, /services?from=5&to=9",
-    "/trace/abc?from=5&to=9, /trace/abc?zoom=5-9",
-    "/trace/abc?from=5, /trace/abc?zoom=5-",
-    "/trace/abc?from=1798014093078533101&to=1798014406667383275,"
-        + " /trace/abc?from=1798014093078533101&to=1798014406667383275",
     "/?from=5&to=9, /?from=5&to=9",
     "/trace/abc/?uiFind=x, /trace/abc?find=x",
-    "/?service=a, /traces?service=a",
     "/protocols, /protocols/",
-    "/diagnosis?range=1h, /incidents?range=1h",
-    "/diagnosis?incident=7&mesh=eu, /incident/7?mesh=eu",
+    "/incident/?range=1h, /incidents?range=1h",
     "/?from=1970-01-01T00:00:05Z&to=1970-01-01T01:00:09.5+01:00, /?from=5000000000&to=9500000000",
     "/?from=1970-02-30&to=soon, /?from=1970-02-30&to=soon",
     "/dependencies, /services",
@@ -305,7 +297,7 @@ class ModelTest {
     "/search?start=5&end=9&lookback=custom, /traces?from=5000&to=9000",
     "/search?tags={%22a%22:%22b+c%22}&tag=d:e:f, /traces?tags=a%3D%22b+c%22&tags=d%3De%3Af"
   })
-  void aUrlOfAnEarlierVersionOrOfJaegerIsCorrected(String old, String current) {
+  void aTypedUrlOrOneOfJaegerIsCorrected(String old, String current) {
     assertThat(
             person.model(
                 "route",

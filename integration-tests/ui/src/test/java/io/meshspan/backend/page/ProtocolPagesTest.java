@@ -231,7 +231,7 @@ class ProtocolPagesTest {
 
   @Test
   void theFormWritesAQueryThatFindsTheSameTraces() {
-    person.opens("/?service=lima&minDuration=400ms&operation=PUT+/orders");
+    person.opens("/traces?service=lima&minDuration=400ms&operation=PUT+/orders");
     person.sees("20 traces");
     person.does("all(document, '[name=query-line]')[0].focus()");
     person.presses(Keys.ENTER);

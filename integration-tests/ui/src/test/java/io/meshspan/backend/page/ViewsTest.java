@@ -150,12 +150,12 @@ class ViewsTest {
   }
 
   @Test
-  void aLinkOfAnEarlierVersionShowsItsTimeRange() {
+  void aLinkShowsItsTimeRange() {
     long now = System.currentTimeMillis();
-    person.opens("/traces?start=" + (now - 3_600_000) + "000000&end=" + now + "000000");
+    person.opens("/traces?from=" + (now - 3_600_000) + "000000&to=" + now + "000000");
     person.sees("Back to now");
     person.hasAskedFor("start=" + (now - 3_600_000) + "000000", "end=" + now + "000000");
-    person.opens("/trace/" + MeshTraces.HEALING + "?from=0&to=1000");
+    person.opens("/trace/" + MeshTraces.HEALING + "?zoom=0-1000");
     person.sees("Zoom out");
   }
 

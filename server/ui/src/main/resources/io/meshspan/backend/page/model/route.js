@@ -7,8 +7,6 @@ import {fromIso} from './typed-time.js';
 
 /** @typedef {Record<string, string>} Parameters */
 
-const SEARCH = ['service', 'operation', 'tags', 'minDuration', 'maxDuration', 'family', 'shortest', 'longest', 'sort', 'limit', 'group', 'hide', 'q'];
-
 /**
  * The parameters of a view, the time range and the mesh included. The values of a repeated one are joined, so that none is lost.
  * @template {Parameters} T
@@ -50,44 +48,18 @@ export function lastSegment({pathname}) {
   }
 }
 
-/**
- * Corrects a URL. Earlier versions wrote the time range as `start` and `end`, and the zoom of a trace as `from` and `to`,
- * in nanoseconds since its start. Their search was at `/`. Addresses of Jaeger UI lead to the same traces.
- * ISO times become epoch nanoseconds.
- * @param {URL} url
- */
+/** Corrects a URL. Addresses of Jaeger UI lead to the same traces, and ISO times become epoch nanoseconds. @param {URL} url */
 export function normalize(url) {
   if (url.pathname !== '/trace/') url.pathname = url.pathname.replace(/\/+$/, '');
   fromJaeger(url);
-  fromDiagnosis(url);
   if (url.pathname === '/protocols/consumer_group') url.pathname = '/consumers'; // the page of that family
   if (url.pathname === '/protocols') url.pathname = '/protocols/';
-  if (url.pathname === '/' && SEARCH.some(key => url.searchParams.has(key))) url.pathname = '/traces';
-  const {pathname, searchParams} = url;
-  /** @param {string} key */
-  const take = key => {
-    const value = searchParams.get(key) ?? '';
-    searchParams.delete(key);
-    return value;
-  };
-  const zoom = ['from', 'to'].map(key => searchParams.get(key) ?? '');
-  if (pathname.startsWith('/trace/') && zoom.some(Boolean) && zoom.every(offset => offset.length < 17)) {
-    searchParams.set('zoom', `${take('from')}-${take('to')}`);
-  }
-  for (const [old, name] of [['start', 'from'], ['end', 'to']]) {
-    if (searchParams.has(old)) searchParams.set(name, take(old));
-    const time = searchParams.get(name) ?? '';
-    if (fromIso(time) !== time) searchParams.set(name, fromIso(time));
+  if (url.pathname === '/incident') url.pathname = '/incidents';
+  for (const name of ['from', 'to']) {
+    const time = url.searchParams.get(name) ?? '';
+    if (fromIso(time) !== time) url.searchParams.set(name, fromIso(time));
   }
   return url;
-}
-
-/** Alerts that were sent by earlier versions link to `/diagnosis?incident=7`. @param {URL} url */
-function fromDiagnosis(url) {
-  if (url.pathname !== '/diagnosis' && url.pathname !== '/incident') return;
-  const id = url.searchParams.get('incident');
-  url.pathname = id ? `/incident/${encodeURIComponent(id)}` : '/incidents';
-  url.searchParams.delete('incident');
 }
 
 /** The name is a parameter, since it may have any character. @param {string} name @param {Record<string, string>} scope */
