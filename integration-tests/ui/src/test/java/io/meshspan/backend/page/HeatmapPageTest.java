@@ -148,7 +148,7 @@ class HeatmapPageTest {
     long now = System.currentTimeMillis() * 1_000_000;
 
     person.opens(
-        "/traces?from=%d&to=%d&shortest=1s&longest=40s&sort=longest"
+        "/traces?from=%d&to=%d&shortest=1s&longest=40s&sort=duration"
             .formatted(now - 3_600_000_000_000L, now));
 
     person.sees("21 traces");

@@ -83,7 +83,7 @@ class SearchPageTest {
   @Test
   void theListSortsByWhatIsAskedAndTheOrderIsInTheUrl() {
     person.sees("96 traces");
-    person.opens("/traces?sort=longest");
+    person.opens("/traces?sort=duration");
     person.waits("all(document, 'th[aria-sort=descending]').length === 1");
     assertThat((String) person.ask("all(document, 'a.root')[0].textContent"))
         .contains("raft.leader_election");

@@ -6,9 +6,6 @@ import {apiDuration, parseDuration} from './time.js';
 
 /** @typedef {Record<string, string>} State of the URL, all valid */
 
-/** Earlier links say `longest`. @param {State} state */
-export const isSlowestFirst = ({sort}) => sort === 'duration' || sort === 'longest';
-
 /** The parameters of the heatmap, which shows the whole range whatever is selected. @param {State} state */
 export function filtersOf(state) {
   const {service, operation, q, family} = state;
@@ -46,7 +43,7 @@ export const searchOf = state => ({
   limit: state.limit,
   by: state.by,
   grouped: state.group === 'off' || state.by ? '' : 'true',
-  sort: isSlowestFirst(state) ? 'duration' : '',
+  sort: state.sort === 'duration' ? 'duration' : '',
 });
 
 /** The change of the URL that filters by a value. @param {{field: string, value: string}} difference @param {State} state @returns {State} */

@@ -62,7 +62,6 @@ const ORDERS = {
   newest: newestFirst,
   oldest: (a, b) => newestFirst(b, a),
   duration: slowestFirst,
-  longest: slowestFirst,
   shortest: (a, b) => a.duration - b.duration || newestFirst(a, b),
   spans: (a, b) => b.spanCount - a.spanCount || newestFirst(a, b),
   errors: (a, b) => b.errorCount - a.errorCount || newestFirst(a, b),

@@ -3,7 +3,7 @@ import {LitElement, html, css} from 'lit';
 import * as api from '../api.js';
 import {base, detail, send, value} from '../parts/base.js';
 import {grouped, switched} from '../model/groups.js';
-import {isSlowestFirst, keyOf} from '../model/search.js';
+import {keyOf} from '../model/search.js';
 import {ofFamily, sorted} from '../model/summaries.js';
 import {toggle, toggleStyles} from './toggle.js';
 import './family-chips.js';
@@ -118,7 +118,7 @@ class SearchResults extends LitElement {
     ${matching.length > 0
       ? html`<trace-list
           .groups=${groups}
-          .sort=${isSlowestFirst(state) ? 'duration' : state.sort}
+          .sort=${state.sort}
           .now=${at}
           @wheel=${this.interact}
           @pointerdown=${this.interact}
@@ -141,7 +141,7 @@ class SearchResults extends LitElement {
     const {isLimited, isTimedOut} = this.found;
     const errors = shown.filter(trace => trace.errorCount > 0).length;
     return html`<div class="summary">
-      ${toggle('Order', ORDERS, isSlowestFirst(this.state) ? 'duration' : 'newest', sort => this.change({sort}))}
+      ${toggle('Order', ORDERS, this.state.sort === 'duration' ? 'duration' : 'newest', sort => this.change({sort}))}
       <span role="status"
         ><strong>${shown.length}</strong> ${shown.length === 1 ? 'trace' : 'traces'}${errors
           ? html`, <span class="error">${errors} with errors</span>`

@@ -11,7 +11,7 @@ import {searchProblems} from '../model/filters.js';
 import {NO_SELECTION, readHeatmap, selectionOf} from '../model/heatmap.js';
 import {incidents} from '../model/incidents.js';
 import {pathTo, readState} from '../model/route.js';
-import {areaFiltersOf, filtersOf, isSlowestFirst, searchOf} from '../model/search.js';
+import {areaFiltersOf, filtersOf, searchOf} from '../model/search.js';
 import {ALWAYS, isFixed, isLive, scope} from '../model/time-range.js';
 import {summaries} from '../model/summaries.js';
 import {newestRange} from '../services/requests.js';
@@ -116,7 +116,7 @@ class SearchView extends LitElement {
     const names = services?.services.map((/** @type {any} */ service) => service.name) ?? [];
     return {
       traces, status, newest, registry, time, form: answer.form, problems: /** @type {string[]} */ (answer.problems ?? []), at: Date.now(), spans: answer.spans,
-      isSlowestFirst: isSlowestFirst(state), isLimited: Boolean(answer.partial && !answer.timedOut), isTimedOut: Boolean(answer.timedOut),
+      isSlowestFirst: state.sort === 'duration', isLimited: Boolean(answer.partial && !answer.timedOut), isTimedOut: Boolean(answer.timedOut),
       services: [...new Set([...names, ...traces.flatMap(trace => trace.nodes.map(node => node.name))])].sort(),
     };
   }
