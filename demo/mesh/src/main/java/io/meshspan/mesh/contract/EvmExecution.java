@@ -18,7 +18,6 @@ import io.meshspan.mesh.ledger.TransactionExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,24 +53,11 @@ public final class EvmExecution implements TransactionExecutor {
    */
   public static EvmExecution open(Path directory, List<Address> endowed) throws IOException {
     Files.createDirectories(directory);
-    deleteLevelDb(directory);
     WorldState genesis = WorldState.EMPTY;
     for (Address each : endowed) {
       genesis = genesis.withBalance(each.bytes(), ChainRules.ENDOWMENT);
     }
     return new EvmExecution(StateStore.open(directory.resolve("states"), genesis));
-  }
-
-  /** Earlier versions stored states in LevelDB. They are restored from the blocks. */
-  private static void deleteLevelDb(Path directory) throws IOException {
-    if (Files.exists(directory.resolve("CURRENT"))) {
-      try (DirectoryStream<Path> files =
-          Files.newDirectoryStream(directory, "{CURRENT*,LOCK,LOG*,MANIFEST-*,*.ldb,*.log}")) {
-        for (Path file : files) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 
   @Override

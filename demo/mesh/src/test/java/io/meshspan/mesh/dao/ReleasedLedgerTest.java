@@ -31,19 +31,14 @@ class ReleasedLedgerTest {
   @TempDir Path data;
 
   @Test
-  void blocksOfAReleasedVersionLeadToTheSameStateAndLevelDbIsDeleted() throws IOException {
+  void blocksOfAReleasedVersionLeadToTheSameState() throws IOException {
     try (InputStream blocks = getClass().getResourceAsStream("/ledger/released-blocks")) {
       Files.copy(blocks, data.resolve("blocks"));
     }
-    Path state = Files.createDirectory(data.resolve("state"));
-    for (String file : List.of("CURRENT", "LOCK", "LOG", "MANIFEST-000000", "000001.log")) {
-      Files.createFile(state.resolve(file));
-    }
-    try (Ledger ledger = open(state)) {
+    try (Ledger ledger = open(data.resolve("state"))) {
       assertThat(ledger.tip().height()).isEqualTo(BLOCKS);
       assertThat(ledger.tip().stateRoot()).isEqualTo(STATE);
     }
-    assertThat(state).isDirectoryNotContaining(file -> !file.endsWith("states"));
   }
 
   private Ledger open(Path state) throws IOException {
