@@ -86,7 +86,7 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
             ? Set.of(Activity.STATUS, Activity.COMMIT, Activity.REPLICATION, Activity.ELECTION)
             : Set.of(hasViews ? Activity.VIEW : Activity.STATUS);
     long before = readsLog ? MAX_IDLE : Freshness.MEMBER.nanos();
-    TimeRange wider = new TimeRange(Math.max(0, range.startEpochNanos() - before), end);
+    TimeRange wider = range.startingEarlier(before);
     long readFrom = ScanBudget.readFrom(queries, wider, wanted::contains, SumsQuery.MAX_SPANS);
     Map<NodeKey, String> names = new HashMap<>(scan.names());
     Map<Activity, GroupTimeline.Details> spans =

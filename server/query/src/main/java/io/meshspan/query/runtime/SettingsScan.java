@@ -93,7 +93,7 @@ public final class SettingsScan {
     Optional<Long> readFrom =
         RuntimeScan.read(
             queries,
-            new TimeRange(Math.max(0, range.startEpochNanos() - LOOK_BACK), range.endEpochNanos()),
+            range.startingEarlier(LOOK_BACK),
             ReportScan.Selection.of(SpanNames.RUNTIME_SETTINGS),
             each ->
                 each.mesh().equals(node.mesh())

@@ -3,10 +3,10 @@ package io.meshspan.query.state;
 import io.meshspan.model.Json;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.query.protocols.ReportScan.Selection;
 import io.meshspan.query.protocols.ScanBudget;
 import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.query.protocols.SumsQuery;
-import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,22 +40,16 @@ public record Reports(List<Report> all, Optional<Long> readFrom) {
       List<T> items, @Json.UnixNano Optional<Long> readFrom, boolean isPartial) {}
 
   static Reports read(QueryService queries, TimeRange range, Duration lookback, String... names) {
-    Set<String> wanted = Set.of(names);
+    Selection wanted = Selection.of(names);
     TimeRange whole = range.startingEarlier(lookback.toNanos());
-    TimeRange newest =
-        ScanBudget.newest(
-            queries,
-            whole,
-            wanted::contains,
-            SumsQuery.MAX_SPANS,
-            ScanBudget.MAX_PASSED_FOR_REPORTS);
-    SpanColumns columns = SpanColumns.declaredFor(wanted);
+    TimeRange newest = wanted.newest(queries, whole, SumsQuery.MAX_SPANS);
+    SpanColumns columns = SpanColumns.declaredFor(wanted.names());
     Map<MeshId, NodeNames> byMesh = new HashMap<>();
     List<Supplier<Report>> unnamed = new ArrayList<>(); // a name depends on all nodes of its mesh
     columns.read(
         queries,
         newest,
-        new SpanPredicate.OnName(wanted::contains),
+        wanted.predicate(),
         (span, fields) -> {
           var series = span.series();
           MeshId mesh = queries.nodes().processOf(series.resource()).mesh();
