@@ -107,7 +107,7 @@ public final class FindingText {
     JsonNode root = rootOf(incident);
     return IncidentText.isRoot(root)
         ? how.apply(new IncidentText(this, clock, page, root, isSilenced(incident)))
-        : withoutFields(incident);
+        : incident.stream().map(this::of).collect(Collectors.joining(System.lineSeparator()));
   }
 
   /** The finding with the incident's fields; any if there is none. */
@@ -132,31 +132,6 @@ public final class FindingText {
         + ", "
         + open.size()
         + (silenced == 0 ? " open." : " open, " + silenced + " of them silenced.");
-  }
-
-  /** An incident of an older backend: each cause, followed by its consequences. */
-  private String withoutFields(List<JsonNode> incident) {
-    Set<JsonNode> shownChanges = new HashSet<>();
-    return incident.stream()
-        .sorted(
-            Comparator.comparingLong((JsonNode each) -> firstCause(each, incident))
-                .thenComparing(each -> each.hasNonNull("cause")))
-        .map(each -> of(each, shownChanges))
-        .collect(Collectors.joining(System.lineSeparator()));
-  }
-
-  /** The id of a finding's first cause. An incident has several if its fault came back. */
-  private static long firstCause(JsonNode finding, List<JsonNode> incident) {
-    JsonNode root = finding;
-    for (int step = 0; step < incident.size() && root.hasNonNull("cause"); step++) {
-      long cause = root.path("cause").asLong();
-      root =
-          incident.stream()
-              .filter(each -> each.path("id").asLong() == cause)
-              .findFirst()
-              .orElse(root);
-    }
-    return root.path("id").asLong();
   }
 
   /** For example {@code Watched 5 nodes.} */
@@ -226,13 +201,9 @@ public final class FindingText {
   }
 
   public String of(JsonNode finding) {
-    return IncidentText.isRoot(finding)
-        ? new IncidentText(this, clock, page, finding, true).of(List.of(finding))
-        : of(finding, new HashSet<>());
-  }
-
-  /** An incident shows each change once. */
-  private String of(JsonNode finding, Set<JsonNode> shownChanges) {
+    if (IncidentText.isRoot(finding)) {
+      return new IncidentText(this, clock, page, finding, true).of(List.of(finding));
+    }
     List<String> lines = new ArrayList<>();
     lines.add(headline(finding));
     lines.add("  " + finding.path("sentence").asText());
@@ -246,11 +217,7 @@ public final class FindingText {
           };
       lines.add("  " + label + note.path("sentence").asText());
     }
-    for (JsonNode change : finding.path("changes")) {
-      if (shownChanges.add(change)) {
-        lines.add("  " + change(change));
-      }
-    }
+    finding.path("changes").forEach(each -> lines.add("  " + change(each)));
     traces(finding).forEach(each -> lines.add("  " + each));
     String indent = finding.hasNonNull("cause") ? "    " : "";
     return lines.stream()

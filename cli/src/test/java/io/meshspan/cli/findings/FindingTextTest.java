@@ -130,17 +130,6 @@ final class FindingTextTest {
   }
 
   @Test
-  void withAnOlderBackendEachCauseIsFollowedByItsOwnConsequences() {
-    finding(1, 2);
-    finding(2, null);
-    finding(3, null);
-    finding(4, 1);
-    finding(5, 3);
-    assertThat(lines().stream().map(String::strip).filter(line -> line.startsWith("Finding")))
-        .containsExactly("Finding 2.", "Finding 1.", "Finding 4.", "Finding 3.", "Finding 5.");
-  }
-
-  @Test
   void evidenceIsLabelledAndCannotSteerTheTerminal() {
     finding(1, null)
         .withArray("notes")
@@ -153,7 +142,8 @@ final class FindingTextTest {
 
   @Test
   void anIncidentShowsAChangeOnce() {
-    for (ObjectNode each : List.of(finding(1, null), finding(2, 1))) {
+    incident(1, "critical", null);
+    for (ObjectNode each : List.of((ObjectNode) summary.at("/findings/0"), finding(2, 1))) {
       each.withArray("changes").addObject().put("at", TIME).put("sentence", "kafka-3 started.");
     }
     assertThat(lines()).filteredOn(line -> line.endsWith("kafka-3 started.")).hasSize(1);
