@@ -39,6 +39,12 @@ public record MeshId(String name) implements Comparable<MeshId> {
     return equals(DEFAULT) ? local : local + "@" + name;
   }
 
+  /** Removes this mesh from the end of a name, if it is there. */
+  public String local(String text) {
+    String suffix = "@" + name;
+    return text.substring(0, text.length() - (text.endsWith(suffix) ? suffix.length() : 0));
+  }
+
   /** Checks identity first: the diagnosis compares meshes for most spans, and reuses their ids. */
   @Override
   public boolean equals(Object other) {

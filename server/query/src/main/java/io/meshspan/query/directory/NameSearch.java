@@ -82,9 +82,7 @@ public final class NameSearch {
 
   /** Where there are several meshes, a node's name ends with its own, as in {@code node-3@eu}. */
   private static String withoutMesh(Name name) {
-    String suffix = name.mesh().map(mesh -> "@" + mesh.name()).orElse("");
-    String whole = name.name();
-    return whole.endsWith(suffix) ? whole.substring(0, whole.length() - suffix.length()) : whole;
+    return name.mesh().map(mesh -> mesh.local(name.name())).orElse(name.name());
   }
 
   private static int rank(String name, String wanted) {

@@ -129,7 +129,7 @@ final class GroupActivity {
   }
 
   String nameOf(NodeKey node) {
-    return NodeNames.local(names.get(node), node.mesh());
+    return node.mesh().local(names.get(node));
   }
 
   /** Whether the process that reported a node's role still runs, after the replay. */

@@ -142,12 +142,6 @@ public final class NodeNames implements Function<Span, String> {
         : processName(server.process());
   }
 
-  /** The name that a node has within its mesh. */
-  public static String local(String name, MeshId mesh) {
-    String suffix = "@" + mesh.name();
-    return name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : name;
-  }
-
   /** The mesh of a process. */
   public MeshId mesh(Resource process) {
     complete();

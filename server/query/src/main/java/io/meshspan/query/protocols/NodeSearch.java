@@ -42,8 +42,7 @@ public final class NodeSearch {
       return true;
     }
     ProcessIdentity process = directory.processOf(resource);
-    String mesh = "@" + process.mesh().name();
-    String local = name.endsWith(mesh) ? name.substring(0, name.length() - mesh.length()) : name;
+    String local = process.mesh().local(name);
     NodeKey key = directory.keyOf(process, "");
     return ServiceInstance.isCalled(local, resource)
         || local.equals(process.service() + " " + key.id())

@@ -7,7 +7,6 @@ import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.Pause;
 import io.meshspan.query.nodes.ResourcePredicates;
-import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.NodeRoles;
 import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.query.replication.BrokerRoles;
@@ -77,9 +76,9 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
           all.stream()
               .filter(
                   each ->
-                      local(name, each).equals(local(each.name(), each))
+                      each.mesh().local(name).equals(each.mesh().local(each.name()))
                           || NodeSearch.isNameOf(
-                              local(name, each), each.process(), queries.nodes()))
+                              each.mesh().local(name), each.process(), queries.nodes()))
               .toList();
     }
     if (named.isEmpty()) {
@@ -105,12 +104,8 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
     return !name.isEmpty() && (name.equals(process.replica()) || name.equals(process.label()));
   }
 
-  static String local(String name, NodeRoles node) {
-    return NodeNames.local(name, node.mesh());
-  }
-
   private static Found read(QueryService queries, TimeRange range, NodeRoles node, String name) {
-    String watchedId = node.isWatched() ? local(node.name(), node) : "";
+    String watchedId = node.isWatched() ? node.mesh().local(node.name()) : "";
     NodeKey key = queries.nodes().keyOf(node.process(), watchedId);
     ProcessHistory history = new ProcessHistory();
     NodeMessages messages = new NodeMessages(range);
@@ -158,7 +153,7 @@ public record NodeDetails(Optional<Found> node, List<String> suggestions) {
     List<Anomaly> unusual = counters.unusual(ongoingFrom, range.endEpochNanos());
     return new Found(
         node,
-        new TreeSet<>(List.of(local(name, node), local(node.name(), node))),
+        new TreeSet<>(List.of(node.mesh().local(name), node.mesh().local(node.name()))),
         node.process().service(),
         node.isWatched() ? Optional.empty() : versionOf(queries, node),
         spanNames.stream().anyMatch(FamilyClassifier::isRuntime)

@@ -108,7 +108,7 @@ public final class SettingsScan {
               }
             });
     scan.isPartial |= readFrom.filter(range::contains).isPresent();
-    return scan.replay(range, key, NodeDetails.local(node.name(), node), node.isWatched());
+    return scan.replay(range, key, node.mesh().local(node.name()), node.isWatched());
   }
 
   /** The agent sends a hash in place of a value that it hides. */

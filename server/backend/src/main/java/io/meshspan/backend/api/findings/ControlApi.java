@@ -239,8 +239,7 @@ final class ControlApi {
 
   /** Also accepts {@code node-2@eu}, the form that findings use when there are several meshes. */
   private List<Member> find(MeshId mesh, String node) {
-    String suffix = "@" + mesh.name();
-    String name = node.endsWith(suffix) ? node.substring(0, node.length() - suffix.length()) : node;
+    String name = mesh.local(node);
     return diagnosis.knows(mesh, name) ? List.of(new Member(mesh, name)) : List.of();
   }
 
