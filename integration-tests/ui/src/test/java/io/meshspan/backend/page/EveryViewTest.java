@@ -83,7 +83,7 @@ class EveryViewTest {
                     + RecordedFaults.write(30)
                     + "&second="
                     + RecordedFaults.write(135),
-                "In the second")),
+                "This trace:")),
         Stream.of(
                 "raft",
                 "mesh",
