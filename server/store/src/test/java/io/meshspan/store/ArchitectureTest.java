@@ -32,6 +32,7 @@ final class ArchitectureTest {
               "java.nio.charset",
               "java.util..",
               "io.meshspan.model.names",
+              "io.meshspan.model.requests",
               "io.meshspan.store",
               "io.meshspan.store.bytes",
               "io.meshspan.store.memory",

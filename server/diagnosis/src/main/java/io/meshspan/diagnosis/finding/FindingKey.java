@@ -51,4 +51,9 @@ public record FindingKey(MeshId mesh, String kind, List<Subject> subjects) {
   public Stream<String> nodes() {
     return subjects.stream().flatMap(subject -> subject.nodes().stream());
   }
+
+  /** Whether its service suffers from another's fault, and has none of its own. */
+  public boolean isOnlyAffected() {
+    return kind.equals(KindNames.AFFECTED_SERVICE);
+  }
 }

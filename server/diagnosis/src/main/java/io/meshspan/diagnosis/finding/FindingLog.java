@@ -414,11 +414,11 @@ public final class FindingLog {
     findOpen(findingKey).ifPresent(each -> apply(each, Event.UNWATCHED, at, ""));
   }
 
-  /** The findings about services that this one has affected. They have no fault of their own. */
+  /** The findings about services that this one has affected. */
   public List<FindingKey> affectedBy(FindingKey findingKey) {
     long id = latestIds.getOrDefault(findingKey.stable(), -1L);
     return open()
-        .filter(each -> each.report().kind().equals(KindNames.AFFECTED_SERVICE))
+        .filter(each -> keyOf(each).isOnlyAffected())
         .filter(each -> each.cause().orElse(0) == id)
         .map(FindingLog::keyOf)
         .toList();

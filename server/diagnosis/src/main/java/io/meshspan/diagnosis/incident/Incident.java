@@ -5,7 +5,6 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.support.Texts;
-import io.meshspan.model.names.KindNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -151,9 +150,8 @@ public record Incident(long id, List<Finding> findings) {
       if (acceptedBy().isPresent()) {
         return State.ACCEPTED;
       }
-      // An affected service has no fault of its own.
       Stream<Finding> faults =
-          current(decisive()).filter(it -> !it.report().kind().equals(KindNames.AFFECTED_SERVICE));
+          current(decisive()).filter(it -> !it.report().findingKey().isOnlyAffected());
       boolean isUnproven =
           Stream.concat(Stream.of(root(), last()), faults)
               .anyMatch(each -> each.noDataSince().isPresent());

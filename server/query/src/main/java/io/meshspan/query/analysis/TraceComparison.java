@@ -2,6 +2,7 @@ package io.meshspan.query.analysis;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.SharedSpanIds;
@@ -131,7 +132,11 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
           LITERAL
               .matcher(text.substring(0, Math.min(text.length(), MAX_STATEMENT)))
               .replaceAll("?");
-      return new Operation(span.name(), span.kind(), database, LIST.matcher(text).replaceAll("?"));
+      return new Operation(
+          OperationNames.withoutIds(span.name()),
+          span.kind(),
+          database,
+          LIST.matcher(text).replaceAll("?"));
     }
   }
 

@@ -8,6 +8,7 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +32,12 @@ final class TraceComparisonTest {
             .build();
 
     assertThat(Operation.of(span).statement()).isEqualTo(expected);
+  }
+
+  @Test
+  void namesThatDifferOnlyInIdsAreOneOperation() {
+    Span span = Span.builder(new TraceId(1, 1), new SpanId(1), "GET /orders/17").build();
+
+    assertThat(Operation.of(span).name()).isEqualTo("GET /orders/{id}");
   }
 }
