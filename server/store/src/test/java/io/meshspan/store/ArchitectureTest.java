@@ -78,7 +78,11 @@ final class ArchitectureTest {
           .resideInAPackage("io.meshspan.store")
           .should()
           .dependOnClassesThat()
-          .resideOutsideOfPackages("java..", "io.meshspan.store", "io.meshspan.store.model");
+          .resideOutsideOfPackages(
+              "java..",
+              "io.meshspan.model.requests",
+              "io.meshspan.store",
+              "io.meshspan.store.model");
 
   @ArchTest static final ArchRule noMutableStatics = fields().that().areStatic().should().beFinal();
 

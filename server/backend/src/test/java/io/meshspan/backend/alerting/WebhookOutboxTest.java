@@ -88,14 +88,15 @@ final class WebhookOutboxTest {
         .startsWith(text);
   }
 
-  @Test
-  void aConsequenceThatWasClosedWithoutDataIsNotResolvedWithItsCause() {
-    Finding stall = Findings.causedBy(Findings.of(2, "stall", "lima"), oslo);
-    evaluate(oslo, stall);
-    evaluate(Findings.ended(oslo), Findings.after(stall, FindingState.Event.UNWATCHED, ""));
+  @ParameterizedTest
+  @CsvSource({"affected-service, resolved", "stall, closed without data"})
+  void aConsequenceThatWasClosedWithoutDataIsNotResolvedWithItsCause(String kind, String ofRoot) {
+    Finding effect = Findings.causedBy(Findings.of(2, kind, "lima"), oslo);
+    evaluate(oslo, effect);
+    evaluate(Findings.ended(oslo), Findings.after(effect, FindingState.Event.UNWATCHED, ""));
 
     assertThat(posts().get(1).path("alerts").findValuesAsText("ended"))
-        .containsExactly("resolved", "closed without data");
+        .containsExactly(ofRoot, "closed without data");
   }
 
   @Test

@@ -56,7 +56,7 @@ final class NodeApiTest {
 
     assertThat(fields(node))
         .isEqualTo(
-            "counterTrends counters events families lastHeardUnixNano leader mesh messages name names partial pauses reportsEvidence resources roles service settings shortages stalls stopped unusualCounters unwatched version watched");
+            "counterTrends counters events families follows lastHeardUnixNano leader mesh messages name names partial pauses reportsEvidence resources roles service settings shortages silent staleAtUnixNano stalls stopped unusualCounters unwatched version watched");
     assertThat(fields(node.at("/messages/0")))
         .isEqualTo(
             "count counts exceptionMessage exceptionType firstUnixNano function id lastUnixNano level line linkedTraceId novelty stack text thread traceId");
