@@ -89,7 +89,7 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
     TimeRange wider = range.startingEarlier(before);
     long readFrom = ScanBudget.readFrom(queries, wider, wanted::contains, SumsQuery.MAX_SPANS);
     Map<NodeKey, String> names = new HashMap<>(scan.names());
-    Map<Activity, GroupTimeline.Details> spans =
+    IdentityHashMap<Activity, GroupTimeline.Details> spans =
         read(
             queries,
             new TimeRange(readFrom, end),
@@ -146,7 +146,7 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
   }
 
   /** Returns an activity for each span, and adds the names of their nodes. */
-  private static Map<Activity, GroupTimeline.Details> read(
+  private static IdentityHashMap<Activity, GroupTimeline.Details> read(
       QueryService queries,
       TimeRange range,
       SpanPredicate wanted,
@@ -159,7 +159,7 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
                 .read(queries, range, wanted.and(it), (span, any) -> selected.add(idOf(span))));
     NodeNames names = NodeNames.of(queries, List.of());
     Map<Activity.Type, Activity.Type> types = new HashMap<>();
-    Map<Activity, GroupTimeline.Details> spans = new IdentityHashMap<>();
+    IdentityHashMap<Activity, GroupTimeline.Details> spans = new IdentityHashMap<>();
     // Nodes have their keys and names only once all of them are known.
     List<Runnable> pending = new ArrayList<>();
     COLUMNS.read(
