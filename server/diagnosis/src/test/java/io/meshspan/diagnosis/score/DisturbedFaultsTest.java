@@ -244,7 +244,11 @@ final class DisturbedFaultsTest {
                 "%s: %s at %s s, disturbed at %s s"
                     .formatted(name, describe(alert), step / 2, from / 2);
             assertThat(phase).as(what).isNotEqualTo(Phase.RESOLVED);
-            assertThat(step % 20 == 0 ? backend.status() : "").as(what).isNotEqualTo("ok");
+            // After a day without a sign of its subject, an alert is meant to close without data.
+            boolean mayHaveExpired = step >= start + step(24 * 3600);
+            assertThat(step % 20 == 0 && !mayHaveExpired ? backend.status() : "")
+                .as(what)
+                .isNotEqualTo("ok");
           }
         };
     backend.runUntil(from + AFTERMATH, 1, spans, isNotResolved);

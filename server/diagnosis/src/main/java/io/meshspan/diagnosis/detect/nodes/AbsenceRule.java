@@ -259,8 +259,11 @@ public final class AbsenceRule implements Rule {
   }
 
   private Absence begin(Node node, long now) {
-    // The finding of an earlier crash or freeze may still be open for alerting.
-    recurrences.resolveIfSingle(node.findingKey(SILENT), now);
+    // The finding of an earlier crash or freeze may still be open for alerting. But a node that
+    // only its peers name may be one that has expired, and was never back.
+    if (node.process() != null) {
+      recurrences.resolveIfSingle(node.findingKey(SILENT), now);
+    }
     long lastSeenAt = node.activity().lastSeenAt();
     // A member of an idle cluster may have sent its last span hours before it was lost.
     long since =
