@@ -163,6 +163,14 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- The backend receives no profiles. -->
+                  <artifact>io.opentelemetry.proto:*</artifact>
+                  <excludes>
+                    <exclude>io/opentelemetry/proto/collector/profiles/**</exclude>
+                    <exclude>io/opentelemetry/proto/profiles/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- The page loads only the minified modules. -->
                   <artifact>org.webjars.npm:*</artifact>
                   <excludes><exclude>**/*.map</exclude><exclude>**/*.ts</exclude><exclude>**/*.md</exclude><exclude>**/development/**</exclude><exclude>**/node/**</exclude></excludes>
