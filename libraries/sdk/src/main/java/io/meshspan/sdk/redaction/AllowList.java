@@ -28,7 +28,10 @@ final class AllowList {
           messaging.operation.type messaging.system messaging.system.name network.protocol.version
           peer.service rpc.method rpc.response.status_code rpc.service rpc.status_code rpc.system
           rpc.system.name server.service.name service.peer.name url.scheme grpc.status_code
+          rpc.connect_rpc.error_code
           """,
+          StrictRule.STATUS,
+          "http.response.status_code http.status_code status",
           StrictRule.HASH,
           """
           db.collection.name db.name db.namespace db.sql.table host.ip k8s.namespace.name
@@ -38,11 +41,11 @@ final class AllowList {
           """,
           StrictRule.NUMBER,
           """
-          http.response.status_code http.status_code kafka.offset messaging.batch.message_count
+          kafka.offset messaging.batch.message_count
           messaging.destination.anonymous messaging.destination.temporary
           messaging.kafka.destination.partition messaging.kafka.message.offset
           messaging.kafka.offset messaging.kafka.partition net.peer.port network.local.port
-          network.peer.port rpc.grpc.status_code server.port thread.id
+          network.peer.port rpc.grpc.status_code rpc.jsonrpc.error_code server.port thread.id
           """);
 
   private static final String OF_RESOURCES =

@@ -110,7 +110,10 @@ final class StrictFilter {
     return switch (key.getType()) {
       case STRING -> rule == StrictRule.MEMBER && allowed.isMember(key.getKey(), value);
       case BOOLEAN, LONG, DOUBLE, LONG_ARRAY ->
-          rule == StrictRule.NUMBER || rule == StrictRule.CODE || rule == StrictRule.KEEP;
+          rule == StrictRule.NUMBER
+              || rule == StrictRule.STATUS
+              || rule == StrictRule.CODE
+              || rule == StrictRule.KEEP;
       default -> false;
     };
   }

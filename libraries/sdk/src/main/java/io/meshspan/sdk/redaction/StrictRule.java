@@ -17,6 +17,8 @@ enum StrictRule {
   STACK,
   /** A boolean, a number or a version. Any other value is hidden. */
   SETTING,
+  /** Like {@link #NUMBER}, or an HTTP status as a string, as Micrometer sends it. */
+  STATUS,
   /** Only a value that is a number or a boolean. */
   NUMBER,
   /** Only a member of the registry's enumeration. */

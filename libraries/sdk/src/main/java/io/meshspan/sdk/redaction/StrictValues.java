@@ -11,6 +11,7 @@ record StrictValues(RedactedValue replacement) {
   private static final Pattern ADDRESS = Pattern.compile("\\d\\.\\d+\\.\\d+\\.\\d|:.*:");
   private static final Pattern PARTITION = Pattern.compile("(?s)(.+)(-\\d{1,6})");
   private static final Pattern WORD = Pattern.compile("[^ ,()]++");
+  private static final Pattern HTTP_STATUS = Pattern.compile("[1-5]\\d\\d");
   private static final Pattern HARMLESS_SETTING =
       Pattern.compile(
           "(?i)|true|false|yes|no|on|off|hidden( #\\d\\d?)?"
@@ -37,6 +38,7 @@ record StrictValues(RedactedValue replacement) {
       case TEXT -> text(value);
       case STACK -> StackTraces.withoutMessages(value);
       case SETTING -> setting(value);
+      case STATUS -> HTTP_STATUS.matcher(value).matches() ? value : null;
       case NUMBER, MEMBER, DROP -> null;
     };
   }

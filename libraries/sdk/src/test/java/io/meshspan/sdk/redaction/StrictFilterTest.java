@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class StrictFilterTest {
   private static final Path PAGE = Path.of("../../docs/reference/filters.md");
   private static final Pattern HASHED = Pattern.compile("<([^>]*)>");
-  private static final Pattern NAME = Pattern.compile("`([a-z]\\w*\\.[\\w.]+)`");
+  private static final Pattern NAME = Pattern.compile("`([a-z][\\w.]+)`");
 
   private final KeyedHash hash = KeyedHash.with("a secret of the whole cluster");
   private final StrictFilter filter = new StrictFilter(hash);
@@ -46,11 +46,21 @@ final class StrictFilterTest {
           code.function.name | com.example.Job.lambda$run$0 | com.example.Job.lambda$run$0
           runtime.settings.values | 512m | 512m
           runtime.settings.values | 17.0.12 | 17.0.12
+          status | 503 | 503
+          http.status_code | 404 | 404
           runtime.stall.activity | deadlock | deadlock
           """)
   void aNameHasTheSameHashWhereverItStands(String name, String value, String sent) {
     assertThat(filter.applyAsToResource(Attributes.of(stringKey(name), value)).get(stringKey(name)))
         .isEqualTo(HASHED.matcher(sent).replaceAll(each -> hash.of(each.group(1))));
+  }
+
+  @Test
+  void aStatusIsSentOnlyIfItIsThatOfHttp() {
+    Attributes number = Attributes.builder().put("http.response.status_code", 503).build();
+    assertThat(filter.applyAsToResource(number)).isEqualTo(number);
+    assertThat(filter.applyAsToResource(Attributes.of(stringKey("status"), "overdue")).size())
+        .isZero();
   }
 
   @Test
