@@ -3,6 +3,7 @@ package io.meshspan.backend.receive.jaeger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.receive.ingest.JsonObject;
 import io.meshspan.backend.receive.ingest.JsonScalars;
+import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.store.model.Attribute;
@@ -58,15 +59,16 @@ public final class JaegerJsonDecoder {
     span.traceIdHigh = trace.map(TraceId::high).orElse(0L);
     span.traceIdLow = trace.map(TraceId::low).orElse(0L);
     span.spanId = SpanId.ofHex(from.scalar("spanID").strip()).map(SpanId::bits).orElse(0L);
-    span.parentId = spanId(from, "parentSpanID");
+    span.parentId = spanId(from, "parentSpanID", true);
     span.name = from.scalar("operationName");
     span.flags = from.int64("flags");
     span.startMicros = micros(from, "startTime");
     span.durationMicros = micros(from, "duration");
     for (JsonObject each : from.objects("references")) {
       boolean isChildOf = !each.scalar("refType").equalsIgnoreCase("FOLLOWS_FROM");
-      long id = spanId(each, "spanID");
-      Optional<TraceId> target = each.has("traceID") ? traceId(each) : trace;
+      long id = spanId(each, "spanID", isChildOf);
+      Optional<TraceId> target =
+          each.has("traceID") ? TraceId.ofHex(hex(each, "traceID", 32, false)) : trace;
       target.ifPresent(
           to -> span.references.add(new JaegerSpan.Reference(isChildOf, to.high(), to.low(), id)));
     }
@@ -77,18 +79,18 @@ public final class JaegerJsonDecoder {
     return span.toSpan(NO_RESOURCE, maxSpanBytes);
   }
 
-  private static Optional<TraceId> traceId(JsonObject from) throws RejectedMessageException {
-    return TraceId.ofHex(hex(from, "traceID", 32));
+  private static long spanId(JsonObject from, String field, boolean isParent)
+      throws RejectedMessageException, RejectedSpanException {
+    return SpanId.ofHex(hex(from, field, 16, isParent)).map(SpanId::bits).orElse(0L);
   }
 
-  private static long spanId(JsonObject from, String field) throws RejectedMessageException {
-    return SpanId.ofHex(hex(from, field, 16)).map(SpanId::bits).orElse(0L);
-  }
-
-  private static String hex(JsonObject from, String field, int maxDigits)
-      throws RejectedMessageException {
+  private static String hex(JsonObject from, String field, int maxDigits, boolean isParent)
+      throws RejectedMessageException, RejectedSpanException {
     String id = from.scalar(field).strip();
     if (id.length() > maxDigits || !id.chars().allMatch(HexFormat::isHexDigit)) {
+      if (isParent) {
+        throw new RejectedSpanException(RejectReason.PARENT_ID);
+      }
       throw from.fieldError(field, "an id of up to " + maxDigits + " hex digits");
     }
     return id;

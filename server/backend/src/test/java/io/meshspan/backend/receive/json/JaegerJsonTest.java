@@ -11,6 +11,7 @@ import io.meshspan.store.model.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jaeger's JSON by Jaeger's rules. Single quotes stand for double quotes. */
 final class JaegerJsonTest {
@@ -109,6 +110,13 @@ final class JaegerJsonTest {
     assertThat(span("'process':null").service()).isEqualTo("cart");
     assertThat(span("'process':{'serviceName':'own'}").service()).isEqualTo("own");
     assertThat(decode("'processID':'p2'").reasons()).contains("a processID is not in");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"'parentSpanID':'none'", "'references':[{'refType':'CHILD_OF','spanID':'none'}]"})
+  void anInvalidParentIsNamed(String fields) throws Exception {
+    assertThat(decode(fields).reasons()).contains("parent span id is not 8 bytes");
   }
 
   @Test
