@@ -136,8 +136,8 @@ public final class RowAggregator {
         scan.grouping.bySeries() ? shapesOf(selected, shapes) : new int[selected.length];
     int[][] valuesOfRows = new int[attributes.length][];
     for (int key = 0; key < attributes.length; key++) {
-      valuesOfRows[key] = attributes[key].numbers(block, rows, this::numberOf);
       if (attributes[key].hasColumn()) {
+        valuesOfRows[key] = attributes[key].numbers(block, rows, this::numberOf);
         combine(numbers, selected, valuesOfRows[key], combinations[key]);
       }
     }
@@ -227,7 +227,7 @@ public final class RowAggregator {
   private List<Optional<AttributeValue>> valuesAt(int[][] valuesOfRows, int row) {
     List<Optional<AttributeValue>> found = new ArrayList<>(valuesOfRows.length);
     for (int[] ofKey : valuesOfRows) {
-      found.add(valuesByNumber.get(ofKey[row]));
+      found.add(ofKey == null ? Optional.empty() : valuesByNumber.get(ofKey[row]));
     }
     return found;
   }
