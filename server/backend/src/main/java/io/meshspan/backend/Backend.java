@@ -298,6 +298,7 @@ public final class Backend implements AutoCloseable {
         .withArchive(archive)
         .withLimiter(memoryLimiter)
         .withNodes(nodes)
+        .withOperationNames(metrics.operationNames())
         .withAddresses(addresses);
   }
 

@@ -1,5 +1,6 @@
 package io.meshspan.query;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.names.ConventionRegistry;
 import io.meshspan.query.names.RenamedAttributes;
 import io.meshspan.query.nodes.NodeDirectory;
@@ -18,6 +19,7 @@ import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreCounts;
+import io.meshspan.store.StoreWarning;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceIdSample;
@@ -113,6 +115,13 @@ public final class QueryService implements SpanAccess {
     return with(new Shared(shared.archive, shared.addresses, others, shared.byType));
   }
 
+  /** Uses the routes that others have learned too. */
+  public QueryService withOperationNames(OperationNames others) {
+    Map<Class<?>, Object> byType = new ConcurrentHashMap<>(shared.byType);
+    byType.put(OperationNames.class, others);
+    return with(new Shared(shared.archive, shared.addresses, shared.nodes, byType));
+  }
+
   private QueryService with(Shared other) {
     return new QueryService(store, limiter, scanTime, context, other, mesh);
   }
@@ -154,6 +163,11 @@ public final class QueryService implements SpanAccess {
     return (FamilyClassifier) shared.byType.get(FamilyClassifier.class);
   }
 
+  /** Names operations as earlier queries did, so that a route has one name on all pages. */
+  public OperationNames operationNames() {
+    return shared(OperationNames.class, OperationNames::new);
+  }
+
   public NodeDirectory nodes() {
     return shared.nodes;
   }
@@ -185,6 +199,12 @@ public final class QueryService implements SpanAccess {
   /** The store's warnings so far, for the client of {@link #askedBy}. */
   public StoreWarnings warnings() {
     return context.map(QueryContext::warnings).orElseGet(StoreWarnings::new);
+  }
+
+  /** Tells the client that a scan has stopped early, and what follows from that. */
+  public void warnOfTimeLimit(String effect) {
+    warnings()
+        .add(new StoreWarning(StoreWarning.Kind.PARTIAL, "A query ran out of time. " + effect));
   }
 
   /** The time limit of a scan. */

@@ -19,14 +19,21 @@ public record ServiceList(List<Service> services) {
   public static ServiceList of(QueryService queries) {
     return new ServiceList(
         queries.operationsByService().entrySet().stream()
-            .map(each -> new Service(each.getKey(), kindsByName(each.getValue())))
+            .map(
+                each ->
+                    new Service(
+                        each.getKey(), kindsByName(each.getKey(), each.getValue(), queries)))
             .toList());
   }
 
-  private static Map<String, Set<SpanKind>> kindsByName(List<Operation> operations) {
+  private static Map<String, Set<SpanKind>> kindsByName(
+      String service, List<Operation> operations, QueryService queries) {
     Map<String, Set<SpanKind>> kinds = new TreeMap<>();
     for (Operation each : operations) {
       kinds.computeIfAbsent(each.name(), any -> EnumSet.noneOf(SpanKind.class)).add(each.kind());
+      for (String route : queries.operationNames().routesOf(service, each.name())) {
+        kinds.putIfAbsent(route, EnumSet.of(SpanKind.SERVER));
+      }
     }
     kinds.values().forEach(known -> known.remove(SpanKind.UNSPECIFIED));
     return kinds;

@@ -38,7 +38,8 @@ public record TraceSummary(
     List<ServiceCount> services,
     Map<String, Integer> families) {
 
-  public static TraceSummary of(Trace trace, FamilyClassifier classifier) {
+  public static TraceSummary of(Trace trace, QueryService queries) {
+    FamilyClassifier classifier = queries.classifier();
     Map<String, Integer> families = new TreeMap<>();
     int errors = 0;
     for (Span span : trace.spans()) {
@@ -54,14 +55,14 @@ public record TraceSummary(
         root.flatMap(TraceSummary::outcomeOf),
         first,
         first.service(),
-        first.name(),
+        queries.operationNames().titleOf(first),
         classifier.of(first),
         TraceGroup.of(trace),
         trace.startEpochNanos(),
         trace.endEpochNanos() - trace.startEpochNanos(),
         trace.spans().size(),
         errors,
-        ServiceCount.of(trace),
+        ServiceCount.of(trace, SpanOutcome::hasError),
         families);
   }
 

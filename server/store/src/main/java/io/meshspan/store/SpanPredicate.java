@@ -41,18 +41,23 @@ public sealed interface SpanPredicate {
     SpanPredicate hasErrorStatus = new OnStatus(Set.of(Status.Code.ERROR));
     return new Any(
         List.of(
-            hasCode(SpanOutcome.FAILURE),
-            hasErrorStatus.and(new Not(hasCode(SpanOutcome.CLIENT_ERROR)))));
+            hasCode(SpanOutcome.FAILURE::equals),
+            hasErrorStatus.and(new Not(hasCode(SpanOutcome.CLIENT_ERROR::equals)))));
   }
 
-  private static SpanPredicate hasCode(SpanOutcome outcome) {
+  /** Matches the spans with a status code that reports a failure or a client error. */
+  static SpanPredicate hasErrorCode() {
+    return hasCode(outcome -> outcome != SpanOutcome.SUCCESS);
+  }
+
+  private static SpanPredicate hasCode(Predicate<SpanOutcome> isError) {
     return onSpan(
         StatusCodes.KEYS,
-        (key, value) -> StatusCodes.outcomeOf(key, value) == outcome,
+        (key, value) -> isError.test(StatusCodes.outcomeOf(key, value)),
         key -> new ValueBound.Regex(StatusCodes.errorPattern(key)));
   }
 
-  /** Matches the spans with this name, and those that {@link OperationNames} can give it. */
+  /** Matches the spans that {@link OperationNames} can give this operation. */
   static SpanPredicate ofOperation(String operation) {
     SpanPredicate named =
         new OnName(
@@ -60,24 +65,26 @@ public sealed interface SpanPredicate {
                 name.equals(operation)
                     || (operation.contains("{id}")
                         && OperationNames.withoutIds(name).equals(operation)));
-    String method = operation.split(" ", 2)[0];
-    if (!OperationNames.mayHaveRoute(method, operation)) {
+    if (OperationNames.lacksRoute(operation)) {
+      return named.and(new Not(hasRoute(OperationNames::hasPath)));
+    } else if (!OperationNames.mayHaveRoute(operation.split(" ", 2)[0], operation)) {
       return named;
     }
-    SpanPredicate hasPath =
-        onSpan(
-            OperationNames.KEYS,
-            (key, url) -> OperationNames.withRoute(method, url.text()).equals(operation),
-            key -> ValueBound.NONE);
+    SpanPredicate lacksRoute = new OnName(name -> OperationNames.mayHaveRoute(name, operation));
+    return new Any(List.of(named, lacksRoute.and(hasRoute(OperationNames.pathsOf(operation)))));
+  }
+
+  private static SpanPredicate hasRoute(Predicate<String> paths) {
     SpanPredicate isNotFound =
         onSpan(
             StatusCodes.HTTP_KEYS,
             (key, code) -> StatusCodes.http(code) == OperationNames.NOT_FOUND,
             key -> ValueBound.NONE);
-    SpanPredicate lacksRoute =
-        new OnName(name -> OperationNames.mayHaveRoute(name, operation))
-            .and(new OnKind(Set.of(SpanKind.SERVER)));
-    return new Any(List.of(named, lacksRoute.and(hasPath).and(new Not(isNotFound))));
+    return new OnKind(Set.of(SpanKind.SERVER))
+        .and(
+            onSpan(
+                OperationNames.KEYS, (key, url) -> paths.test(url.text()), key -> ValueBound.NONE))
+        .and(new Not(isNotFound));
   }
 
   private static SpanPredicate onSpan(

@@ -75,7 +75,7 @@ public record TraceQuery(
             all.add(
                 new SpanPredicate.OnResource(
                     resource -> ServiceInstance.isCalled(name, resource))));
-    operation.ifPresent(name -> all.add(SpanPredicate.ofOperation(name)));
+    operation.ifPresent(name -> all.add(new SpanPredicate.OnName(name::equals)));
     if (minDurationNanos > 0 || maxDurationNanos < Long.MAX_VALUE) {
       all.add(SpanPredicate.OnDuration.between(minDurationNanos, maxDurationNanos));
     }

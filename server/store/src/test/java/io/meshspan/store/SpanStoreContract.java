@@ -295,7 +295,9 @@ public abstract class SpanStoreContract {
               SpanPredicate.ofOperation("GET /orders/{id}"),
               List.of(1L, 2L, 4L, 7L),
               SpanPredicate.ofOperation("GET /orders/5"),
-              List.of(4L))
+              List.of(4L),
+              SpanPredicate.ofOperation("GET"),
+              List.of(3L, 6L))
           .forEach(
               (predicate, ids) -> {
                 TraceQuery query = TraceQuery.newest(9, TimeRange.ALWAYS).having(predicate);

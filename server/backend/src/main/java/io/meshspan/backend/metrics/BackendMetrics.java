@@ -9,6 +9,7 @@ import io.meshspan.backend.task.TaskHealth;
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.incident.silence.Silences;
 import io.meshspan.model.consumers.GroupLag;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.BackendStatistics;
 import io.meshspan.query.DiskStatistics;
 import io.meshspan.store.SpanStore;
@@ -171,6 +172,11 @@ public final class BackendMetrics {
         "Errors in a background task, such as the loop of the diagnosis.",
         List.of("task"),
         series -> tasks.get().forEach(each -> series.set(each.failures(), each.name())));
+  }
+
+  /** Knows the routes of all received spans. */
+  public OperationNames operationNames() {
+    return spans.operations;
   }
 
   /** Counts stored spans. */

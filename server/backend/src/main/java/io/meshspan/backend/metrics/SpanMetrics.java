@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 final class SpanMetrics {
   private final BoundedSeries<SpanRollups.Key, ExemplarHistogram> series;
-  private final OperationNames operations = new OperationNames();
+  final OperationNames operations = new OperationNames();
   private final List<Family> families =
       List.of(
           new Family(

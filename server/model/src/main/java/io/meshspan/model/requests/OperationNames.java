@@ -7,13 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Names the operation of a span: its name without IDs. A server span that is named only by its HTTP
- * method gets a route from its path, until its service has too many. Thread-safe.
+ * method gets one of its service's {@link Routes} from its path. Thread-safe.
  */
 public final class OperationNames {
   /** By precedence. Brave sends {@code http.path}, and Micrometer a path in {@code http.url}. */
@@ -23,8 +22,6 @@ public final class OperationNames {
   /** Such a request gets no route: scanners would use up all of them. */
   public static final int NOT_FOUND = 404;
 
-  private static final int MAX_ROUTES_OF_SERVICE = 200;
-  private static final int MAX_ROUTES = 20_000;
   private static final int MAX_NAME = 200;
 
   /** What a servlet or a framework reports if one handler serves every path. */
@@ -43,13 +40,15 @@ public final class OperationNames {
     }
   }
 
-  private final Map<String, Set<String>> routes = new ConcurrentHashMap<>();
-  private final AtomicInteger routeCount = new AtomicInteger();
+  private final Routes routes = new Routes();
 
   public String of(Span span) {
-    return lacksRoute(span.name())
-        ? of(span.service(), span.name(), span.kind(), SpanFields.of(span))
-        : withoutIds(span.name());
+    return of(span.service(), span.name(), span.kind(), SpanFields.of(span));
+  }
+
+  /** Like {@link #of(Span)}, but keeps the IDs of a name, which tell single traces apart. */
+  public String titleOf(Span span) {
+    return lacksRoute(span.name()) ? of(span) : span.name();
   }
 
   /** Reads {@link #KEYS} and the HTTP status, but only of a server span that lacks a route. */
@@ -57,37 +56,21 @@ public final class OperationNames {
     if (kind != SpanKind.SERVER || !lacksRoute(name)) {
       return withoutIds(name);
     }
-    String operation = "";
-    for (int i = 0; i < KEYS.size() && operation.isEmpty(); i++) {
-      operation = withRoute(name, fields.text(KEYS.get(i)));
+    int status = StatusCodes.http(fields);
+    for (int i = 0; i < KEYS.size() && status != NOT_FOUND; i++) {
+      String route = withRoute(name, fields.text(KEYS.get(i)));
+      if (!route.isEmpty()) {
+        return routes.add(service, route, status / 100 != 4, i > 0).orElse(name);
+      }
     }
-    return !operation.isEmpty()
-            && StatusCodes.http(fields) != NOT_FOUND
-            && admits(service, operation)
-        ? operation
-        : name;
+    return name;
   }
 
-  private boolean admits(String service, String operation) {
-    Set<String> known = routes.getOrDefault(service, Set.of());
-    if (known.contains(operation)) {
-      return true;
-    } else if (known.size() >= MAX_ROUTES_OF_SERVICE || routeCount.get() >= MAX_ROUTES) {
-      return false;
-    } else if (routes
-        .computeIfAbsent(service, any -> ConcurrentHashMap.newKeySet())
-        .add(operation)) {
-      routeCount.incrementAndGet();
-    }
-    return true;
-  }
-
-  /** The operations that a service's spans with this name have been given so far. */
+  /** The operations that a service's spans with this name have been given lately. */
   public List<String> routesOf(String service, String name) {
-    return routes.getOrDefault(service, Set.of()).stream()
-        .filter(it -> mayHaveRoute(name, it))
-        .sorted()
-        .toList();
+    return lacksRoute(name)
+        ? routes.of(service).stream().filter(it -> mayHaveRoute(name, it)).sorted().toList()
+        : List.of();
   }
 
   /** Whether the name is only an HTTP method, such as {@code GET} or {@code GET /*}. */
@@ -100,8 +83,20 @@ public final class OperationNames {
     return lacksRoute(name) && operation.startsWith(METHODS.get(name) + "/");
   }
 
+  /** Tests whether a path or a URL belongs to an operation that {@link #mayHaveRoute} accepts. */
+  public static Predicate<String> pathsOf(String operation) {
+    String method = operation.substring(0, operation.indexOf(' '));
+    Pattern route = Pattern.compile(Pattern.quote(operation).replace(Routes.NAME, "\\E[^/]+\\Q"));
+    return url -> route.matcher(withRoute(method, url)).matches();
+  }
+
+  /** Whether a route can be made of this path or URL. */
+  public static boolean hasPath(String url) {
+    return !withRoute("GET", url).isEmpty();
+  }
+
   /** Combines a name that lacks a route with a path or a URL; "" if that has no path. */
-  public static String withRoute(String name, String url) {
+  private static String withRoute(String name, String url) {
     int start = url.startsWith("/") ? 0 : url.indexOf('/', url.indexOf("://") + 3);
     int end = 0;
     while (end < url.length() && "?#;".indexOf(url.charAt(end)) < 0) {
@@ -134,7 +129,7 @@ public final class OperationNames {
       // A name that an instrumentation has chosen needs more evidence, as Sha256Sum shows.
       if ((digits > 0 && digits == to - from)
           || (isWord && digits >= 2 && to - from >= 16)
-          || (isPath && (isData || digits >= 3 || to - from >= 40))) {
+          || (isPath && (isData || digits >= 4 || to - from >= 40))) {
         result = result == null ? new StringBuilder() : result;
         result.append(name, copied, from).append("{id}");
         copied = to;

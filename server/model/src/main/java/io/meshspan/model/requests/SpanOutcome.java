@@ -5,6 +5,8 @@ import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Status;
+import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * How a span ended. Its worst {@link StatusCodes status code} decides, and its status only if no
@@ -32,6 +34,15 @@ public enum SpanOutcome {
       worst = worst.orWorse(key, fields.get(key));
     }
     return worst.orStatus(status);
+  }
+
+  /** The same, with the codes by their index in {@link StatusCodes#KEYS}. */
+  public static boolean isFailure(Status.Code status, IntFunction<Optional<AttributeValue>> codes) {
+    SpanOutcome worst = SUCCESS;
+    for (int i = 0; i < StatusCodes.KEYS.size(); i++) {
+      worst = worst.orWorse(StatusCodes.KEYS.get(i), codes.apply(i).orElse(null));
+    }
+    return worst.orStatus(status) == FAILURE;
   }
 
   public static boolean isFailure(Span span) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.store.model.SpanKind;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +25,7 @@ final class OperationNamesTest {
           SERVER, GET,            url.path=/,                                    GET /
           SERVER, GET,            url.path=/orders/17/items/3/,                  GET /orders/{id}/items/{id}/
           SERVER, GET,            url.path=/v1beta1/oauth2/SKU-1234,             GET /v1beta1/oauth2/{id}
+          SERVER, GET,            url.path=/hash/sha256,                         GET /hash/sha256
           SERVER, PUT,            url.path=/users/ann@example.org,               PUT /users/{id}
           SERVER, GET,            url.path=/a/9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d, GET /a/{id}
           SERVER, HTTP POST,      http.target=/cart;jsessionid=1?token=secret,   POST /cart
@@ -43,17 +46,51 @@ final class OperationNamesTest {
     assertThat(of("shop", name, kind, pairs)).isEqualTo(expected);
   }
 
+  private String get(String path) {
+    return of("shop", "GET", SpanKind.SERVER, "url.path=" + path);
+  }
+
+  /** Different words without digits. */
+  private static Stream<String> words(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            i -> "" + (char) ('a' + i % 26) + (char) ('a' + i / 26 % 26) + (char) ('a' + i / 676));
+  }
+
   @Test
-  void aServiceWithTooManyRoutesKeepsItsFirstOnes() {
-    assertThat(
-            IntStream.range(0, 1_000)
-                .mapToObj(i -> "url.path=/" + "a".repeat(1 + i % 30) + "/" + "b".repeat(1 + i / 30))
-                .map(path -> of("wiki", "GET", SpanKind.SERVER, path))
-                .distinct())
-        .hasSize(201)
-        .endsWith("GET");
-    assertThat(of("wiki", "GET", SpanKind.SERVER, "url.path=/a/b")).isEqualTo("GET /a/b");
-    assertThat(of("shop", "GET", SpanKind.SERVER, "url.path=/cart")).isEqualTo("GET /cart");
+  void junkPathsNeitherDisplaceRoutesNorKeepNewOnesOut() {
+    get("/cart");
+
+    assertThat(words(1_000).map(word -> get("/" + word)).distinct()).hasSize(200).endsWith("GET");
+    assertThat(get("/cart")).isEqualTo("GET /cart");
+    assertThat(Stream.generate(() -> get("/offers")).limit(4))
+        .containsExactly("GET", "GET", "GET /offers", "GET /offers");
+    assertThat(names.routesOf("shop", "GET")).hasSize(200).contains("GET /cart");
+    assertThat(of("wiki", "GET", SpanKind.SERVER, "url.path=/a")).isEqualTo("GET /a");
+  }
+
+  @Test
+  void aSegmentWithManyValuesIsAName() {
+    List<String> pages = List.of("", "/cart", "/orders/7", "/inbox", "/likes", "/friends");
+    words(51).forEach(user -> pages.forEach(page -> get("/users/" + user + page)));
+
+    assertThat(get("/users/ann/orders/12")).isEqualTo("GET /users/{name}/orders/{id}");
+    assertThat(of("shop", "DELETE", SpanKind.SERVER, "url.path=/users/ann"))
+        .isEqualTo("DELETE /users/{name}");
+    assertThat(get("/users/")).isEqualTo("GET /users/");
+    assertThat(names.routesOf("shop", "GET")).hasSize(pages.size() + 1);
+    assertThat(OperationNames.pathsOf("GET /users/{name}/orders/{id}"))
+        .accepts("/users/ann/orders/12", "http://shop/users/7/orders/1?all")
+        .rejects("/users/ann/orders", "/users/ann/x/orders/12", "/users/ann/orders/open");
+  }
+
+  @Test
+  void rejectedRequestsAndTemplatesMakeNoName() {
+    words(60).forEach(word -> get("/api/" + word + " http.status_code=401"));
+    assertThat(get("/api/cart")).isEqualTo("GET /api/cart");
+
+    assertThat(words(60).map(word -> of("shop", "GET", SpanKind.SERVER, "http.route=/v1/" + word)))
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.meshspan.query.analysis;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.model.Json;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
@@ -47,12 +48,17 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
       @Json.UnixNano long start,
       long durationNanos,
       int spanCount) {
-    static Header of(Trace trace) {
+    static Header of(Trace trace, QueryService queries) {
       long start = trace.startEpochNanos();
       long nanos = Math.max(0, trace.endEpochNanos() - start);
       Span first = TraceSummary.first(trace);
       return new Header(
-          trace.id(), first.name(), first.service(), start, nanos, trace.spans().size());
+          trace.id(),
+          queries.operationNames().titleOf(first),
+          first.service(),
+          start,
+          nanos,
+          trace.spans().size());
     }
   }
 
@@ -174,8 +180,8 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
       }
     }
     return new TraceComparison(
-        Header.of(first),
-        Header.of(second),
+        Header.of(first, queries),
+        Header.of(second, queries),
         rows.stream().limit(MAX_ROWS).toList(),
         rows.size() > MAX_ROWS);
   }
@@ -186,6 +192,10 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
     for (int i : tree.preOrder()) {
       Span span = tree.span(i);
       Branch parent = tree.parent(i) == TraceTree.NONE ? top : branches[tree.parent(i)];
+      if (span.name().equals(SpanNames.RUNTIME_OPEN_SPAN)) { // a report about a slow span
+        branches[i] = parent;
+        continue;
+      }
       branches[i] =
           parent
               .below()

@@ -50,7 +50,6 @@ final class OperationScan {
   private final Window window;
   private final SpanColumns columns;
   private final SpanColumns withPaths;
-  private final OperationNames operationNames = new OperationNames();
   private final Map<Operation.Key, Operation> operations = new LinkedHashMap<>();
   private final Map<String, Long> typedSpans = new HashMap<>();
   private int seriesCount;
@@ -152,7 +151,7 @@ final class OperationScan {
   }
 
   private Operation.Key keyOf(Node node, String name, SpanKind kind, SpanFields fields) {
-    String operation = operationNames.of(node.service(), name, kind, fields);
+    String operation = scan.queries.operationNames().of(node.service(), name, kind, fields);
     return new Operation.Key(
         node.mesh, node.service(), operation, kind, subjectOf(name, kind, fields));
   }

@@ -1,8 +1,6 @@
 package io.meshspan.query.heatmap;
 
-import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.requests.SpanOutcome;
-import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
@@ -66,8 +64,7 @@ final class CellCounts {
     int bucket = SpanRollup.bucket(group.durationNanos());
     int step = (int) ((group.startEpochNanos() - start) / stepNanos);
     spans[bucket][step] += group.count();
-    SpanFields codes = key -> group.attribute(StatusCodes.KEYS.indexOf(key)).orElse(null);
-    if (SpanOutcome.of(group.series().status(), codes) == SpanOutcome.FAILURE) {
+    if (SpanOutcome.isFailure(group.series().status(), group::attribute)) {
       errors[bucket][step] += group.count();
     }
   }

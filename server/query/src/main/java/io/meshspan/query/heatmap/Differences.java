@@ -39,7 +39,7 @@ public record Differences(
       List<FieldValue> equivalents) {}
 
   public static Differences of(MatchingSpans spans, Area area) {
-    ValueCounts counts = new ValueCounts();
+    ValueCounts counts = new ValueCounts(spans.queries().operationNames());
     TraceSample selection =
         TraceSample.read(spans.in(area), (trace, own) -> counts.addSelected(own));
     TraceSample rest =

@@ -54,7 +54,7 @@ final class ValueCounts {
       List.of("resource.service.name", "name", "status", "span.", "resource.service.", "resource.");
 
   private final Map<FieldValue, Count> counts = new HashMap<>();
-  private final OperationNames operations = new OperationNames();
+  private final OperationNames operations;
   private final SplittableRandom traceMarks = new SplittableRandom(0);
   private final Total selected = new Total();
   private final Total other = new Total();
@@ -91,6 +91,10 @@ final class ValueCounts {
   }
 
   private record Ranked(FieldValue value, Count count, double score, boolean isSymptom) {}
+
+  ValueCounts(OperationNames operations) {
+    this.operations = operations;
+  }
 
   /** Adds the selected spans of one trace. */
   void addSelected(List<Span> spans) {

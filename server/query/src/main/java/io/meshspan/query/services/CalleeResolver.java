@@ -129,7 +129,7 @@ final class CalleeResolver {
     }
     TimeRange earlier =
         new TimeRange(range.widenedBy(LOOKBACK_NANOS).startEpochNanos(), range.endEpochNanos());
-    Traffic found = new Traffic();
+    Traffic found = new Traffic(queries);
     int[] spans = {0};
     queries.scan(
         new TraceFilter(earlier, successesLike(failed, server)),

@@ -91,6 +91,7 @@ public record FlameGraph(
     TraceIdSample sample = TraceIdSample.within(MAX_MATCHES, matches);
     FlameGraphBuilder graph =
         new FlameGraphBuilder(
+            scope.operationNames(),
             deadline,
             span ->
                 wanted.test(span)

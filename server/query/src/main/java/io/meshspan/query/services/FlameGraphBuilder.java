@@ -35,7 +35,7 @@ final class FlameGraphBuilder implements TraceVisitor {
   /** Narrower frames cannot be seen. Their time stays in their parent. */
   private static final double MIN_SHARE = 0.005;
 
-  private final OperationNames operations = new OperationNames();
+  private final OperationNames operations;
   private final Deadline deadline;
   private final Predicate<Span> isWanted;
   private final Node root = new Node(null, "", "");
@@ -105,7 +105,8 @@ final class FlameGraphBuilder implements TraceVisitor {
     }
   }
 
-  FlameGraphBuilder(Deadline deadline, Predicate<Span> isWanted) {
+  FlameGraphBuilder(OperationNames operations, Deadline deadline, Predicate<Span> isWanted) {
+    this.operations = operations;
     this.deadline = deadline;
     this.isWanted = isWanted;
   }

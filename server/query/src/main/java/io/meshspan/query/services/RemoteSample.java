@@ -25,8 +25,8 @@ final class RemoteSample {
   private final SpanPredicate inMesh;
   private final Predicate<Trace> isWanted;
 
-  private static final class Attempt {
-    final Traffic traffic = new Traffic();
+  private final class Attempt {
+    final Traffic traffic = new Traffic(queries);
     long matches;
     boolean isComplete = true;
   }

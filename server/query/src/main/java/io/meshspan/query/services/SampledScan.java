@@ -83,7 +83,7 @@ final class SampledScan {
   Result read() {
     SpanCensus census = census(steps.range());
     if (census.isComplete() && census.total() <= budget) {
-      Traffic all = new Traffic();
+      Traffic all = new Traffic(queries);
       if (census.total() == 0 || readAll(census.total(), all)) {
         return new Result(all, 1, 1);
       }
@@ -133,7 +133,7 @@ final class SampledScan {
     }
     Collections.shuffle(order, new Random(1));
     int quota = Math.max(1, budget / 2 / allRuns);
-    Traffic traffic = new Traffic();
+    Traffic traffic = new Traffic(queries);
     int done = 0;
     long matches = 0;
     boolean isCounted = true;

@@ -2,6 +2,7 @@ package io.meshspan.query.services;
 
 import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.SpanOutcome;
+import io.meshspan.query.QueryService;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
@@ -22,7 +23,7 @@ final class Traffic {
   /** The maximum number of addresses for which an example span is kept. */
   private static final int MAX_EXAMPLES = 2_000;
 
-  final OperationNames operations = new OperationNames();
+  final OperationNames operations;
   final List<ServiceRequest> requests = new ArrayList<>();
   final List<ServiceCall> calls = new ArrayList<>();
   final List<LinkedMessage> linkedMessages = new ArrayList<>();
@@ -51,6 +52,10 @@ final class Traffic {
 
   /** A consumer span that names no queue, and links to its producer. */
   record LinkedMessage(Component consumer, String operation, Measurement measurement, Link link) {}
+
+  Traffic(QueryService queries) {
+    operations = queries.operationNames();
+  }
 
   ServiceReplica replica(Resource resource) {
     return bySameResource.computeIfAbsent(

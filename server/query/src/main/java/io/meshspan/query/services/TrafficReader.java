@@ -140,7 +140,7 @@ final class TrafficReader {
   private Traffic readMore(SpanPredicate test, Predicate<Trace> isWanted, Duration timeForRare) {
     if (scale > 1 || deadline.isExpired()) {
       isPartial = true;
-      return new Traffic();
+      return new Traffic(queries);
     }
     SampledScan.Result result = read(test, isWanted, budget / 4, timeForRare);
     isPartial |= result.share() < 1;

@@ -2,12 +2,18 @@ package io.meshspan.query.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.TraceComparison.Operation;
+import io.meshspan.store.SpanStore;
+import io.meshspan.store.memory.MemoryStore;
+import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +38,23 @@ final class TraceComparisonTest {
             .build();
 
     assertThat(Operation.of(span).statement()).isEqualTo(expected);
+  }
+
+  @Test
+  void theReportOfASlowSpanIsNoOperation() {
+    TraceId id = new TraceId(1, 1);
+    Span request = Span.builder(id, new SpanId(1), "GET /orders").build();
+    Span report =
+        Span.builder(id, new SpanId(2), "runtime.open_span")
+            .parent(Optional.of(request.spanId()))
+            .build();
+    try (SpanStore store = new MemoryStore(new StoreLimits(10, 10, 1 << 20))) {
+      Trace slow = new Trace(id, List.of(request, report));
+
+      assertThat(TraceComparison.of(slow, slow, QueryService.of(store)).rows())
+          .extracting(row -> row.operation().name())
+          .containsExactly("GET /orders");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.meshspan.query.heatmap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.heatmap.Differences.Difference;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
@@ -21,7 +22,7 @@ final class ValueCountsTest {
 
   @Test
   void aRouteThatAllSlowTracesPassHasTheWholeShareAndMeasurementsHaveNone() {
-    ValueCounts counts = new ValueCounts();
+    ValueCounts counts = new ValueCounts(new OperationNames());
     Attribute measured = Attribute.of("runtime.span.allocated", 0);
     for (int i = 0; i < 6; i++) {
       counts.addSelected(List.of(span("GET /", measured), span("GET /bestsellers", measured)));
@@ -37,7 +38,7 @@ final class ValueCountsTest {
 
   @Test
   void whatDescribesAFailureNeitherOutranksNorHidesItsCause() {
-    ValueCounts counts = new ValueCounts();
+    ValueCounts counts = new ValueCounts(new OperationNames());
     for (int i = 0; i < 100; i++) {
       boolean isFailed = i < 5;
       Span span =
@@ -61,7 +62,7 @@ final class ValueCountsTest {
 
   @Test
   void aSampledTraceCountsForThoseThatWereDropped() {
-    ValueCounts counts = new ValueCounts();
+    ValueCounts counts = new ValueCounts(new OperationNames());
     Span kept = span("GET /", Attribute.of("zone", "b"));
     Span oneIn16 =
         span("GET /", Attribute.of("zone", "a")).toBuilder().traceState("ot=th:f").build();
@@ -75,7 +76,7 @@ final class ValueCountsTest {
 
   @Test
   void anElementOfAListIsAValue() {
-    ValueCounts counts = new ValueCounts();
+    ValueCounts counts = new ValueCounts(new OperationNames());
     for (int i = 0; i < 20; i++) {
       List<AttributeValue> flags =
           List.of(new AttributeValue.StringValue("beta"), new AttributeValue.LongValue(i));

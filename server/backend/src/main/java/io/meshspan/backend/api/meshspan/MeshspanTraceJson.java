@@ -114,7 +114,9 @@ final class MeshspanTraceJson {
   void write(JsonGenerator json) throws IOException {
     json.writeStartObject();
     json.writeStringField("traceId", trace.id().hex());
-    json.writeStringField("firstSpanId", TraceSummary.first(trace).spanId().hex());
+    Span first = TraceSummary.first(trace);
+    json.writeStringField("firstSpanId", first.spanId().hex());
+    json.writeStringField("firstName", queries.operationNames().titleOf(first));
     json.writeArrayFieldStart("spans");
     for (Span span : trace.spans()) {
       writeSpan(span, json);
@@ -147,7 +149,7 @@ final class MeshspanTraceJson {
         "unfinished", trace.spans().stream().filter(UnfinishedSpans::isPlaceholder).toList(), json);
     ViewJson.writeField("rootError", RootError.of(trace), json);
     ViewJson.writeField("sends", sends, json);
-    ViewJson.writeField("services", ServiceCount.of(trace), json);
+    ViewJson.writeField("services", ServiceCount.of(trace, SpanOutcome::hasError), json);
     json.writeEndObject();
   }
 

@@ -44,10 +44,10 @@ record SearchResultJson(
       boolean isFirst,
       @Json.UnixNano long start,
       long durationNanos) {
-    static Match of(Span span, TraceSummary trace) {
+    static Match of(Span span, TraceSummary trace, QueryService queries) {
       return new Match(
           span.spanId(),
-          span.name(),
+          queries.operationNames().titleOf(span),
           span.service(),
           span.equals(trace.first()),
           span.startEpochNanos(),
@@ -91,9 +91,9 @@ record SearchResultJson(
 
   private void write(Trace trace, MatchingSpans spans, QueryService queries, JsonGenerator json)
       throws IOException {
-    TraceSummary summary = TraceSummary.of(trace, queries.classifier());
+    TraceSummary summary = TraceSummary.of(trace, queries);
     NodeNames names = NodeNames.of(queries, trace.spans());
-    Optional<String> value = by.flatMap(key -> valueOf(key, summary.first(), trace));
+    Optional<String> value = by.flatMap(key -> valueOf(key, summary, trace));
     Optional<ProcessName> called =
         summary.spanCount() == 1 ? names.calledBy(summary.first(), queries) : Optional.empty();
     ViewJson.write(
@@ -102,17 +102,17 @@ record SearchResultJson(
             summary,
             called,
             NodeCount.of(trace, names),
-            spans.slowestOf(trace).map(span -> Match.of(span, summary))),
+            spans.slowestOf(trace).map(span -> Match.of(span, summary, queries))),
         json);
   }
 
   /**
    * The attribute's value on the span that names the trace, else on the earliest span that has it.
    */
-  private static Optional<String> valueOf(String key, Span first, Trace trace) {
+  private static Optional<String> valueOf(String key, TraceSummary summary, Trace trace) {
     return key.equals("name")
-        ? Optional.of(first.name())
-        : Stream.concat(Stream.of(first), trace.spans().stream())
+        ? Optional.of(summary.firstName())
+        : Stream.concat(Stream.of(summary.first()), trace.spans().stream())
             .flatMap(
                 span ->
                     Stream.concat(

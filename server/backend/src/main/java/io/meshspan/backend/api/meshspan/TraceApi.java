@@ -40,6 +40,8 @@ final class TraceApi {
       "\"%s\" is not a trace id: 1 to 32 hex digits, not all zero";
   private static final String NO_BASELINE =
       "No other trace of this request was found within a day. Enter a trace ID.";
+  private static final String NO_TIME =
+      "The search for a baseline was incomplete. Enter a trace ID.";
   private static final int MAX_FILE_BYTES = 64 << 20;
   private static final int DEFAULT_STEPS = 120;
   private static final int MIN_STEPS = 2;
@@ -94,7 +96,7 @@ final class TraceApi {
           "The file has no spans in a format of OTLP, Jaeger, Zipkin or Tempo. "
               + String.join(" ", file.problems()));
     }
-    registerNodes(file.queries());
+    register(file.queries());
     json.writeStartObject();
     ViewJson.writeField("problems", file.problems(), json);
     json.writeFieldName("answer");
@@ -102,12 +104,13 @@ final class TraceApi {
     json.writeEndObject();
   }
 
-  /** Registers all nodes first, so that a node has the same name in all traces of a file. */
-  private static void registerNodes(QueryService file) {
+  /** Registers nodes and routes first, so that each has the same name in all traces of a file. */
+  private static void register(QueryService file) {
     file.scan(
         TraceFilter.of(new TimeRange(0, Long.MAX_VALUE)),
         trace -> {
           file.nodes().observe(trace.spans());
+          trace.spans().forEach(file.operationNames()::of);
           return TraceVisitor.Next.CONTINUE;
         });
   }
@@ -159,11 +162,12 @@ final class TraceApi {
           QueryService queries = request.allMeshes().whileReading(second);
           Optional<Baseline> baseline =
               given.isEmpty() ? Baseline.of(second, before, queries) : Optional.empty();
+          String ifNone = queries.warnings().list().isEmpty() ? NO_BASELINE : NO_TIME;
           read(
               queries,
               given
                   .or(() -> baseline.map(Baseline::traceId))
-                  .orElseThrow(() -> new NotFoundException(NO_BASELINE)),
+                  .orElseThrow(() -> new NotFoundException(ifNone)),
               first ->
                   ViewJson.write(
                       new Comparison(TraceComparison.of(first, second, queries), baseline), json));

@@ -36,7 +36,7 @@
  *   rootService, rootName: the earliest span without a parent, if it has been received.
  *   rootOutcome: its attribute whose key ends in ".outcome".
  *   firstService, firstName, family: the span that describes the trace: the root, the request directly below it in the same
- *   process, or the earliest span if there is no root.
+ *   process, or the earliest span if there is no root. firstName has its route, if its name is only an HTTP method.
  *   group: stream if that span is a watch or another long-lived connection; single for one span that is not a request over
  *   HTTP, RPC or messaging or to a database; else request.
  *   called: the process at the address that a client span names, if it has sent no span of the call. Addresses are known
@@ -48,7 +48,7 @@
  *   docs/reference/api.md has sort, spans and the area, attribute and form, and the routes heatmap and differences.
  *
  * GET /api/meshspan/traces/{traceId}
- *   {"traceId":"…32","firstSpanId":"…16",
+ *   {"traceId":"…32","firstSpanId":"…16","firstName":"raft.commit",
  *    "spans":[{"spanId":"…16","parentSpanId":"…16"?,"name":"raft.append_entries",
  *       "kind":"INTERNAL|SERVER|CLIENT|PRODUCER|CONSUMER"?,
  *       "service":"node-1","nodeId":"node-1"?,"instance":"n2"?,"family":"raft",
@@ -63,7 +63,7 @@
  *       "resource":0}],
  *    "resources":[{"attributes":[A]}],
  *    "services":[{"name":"node-1","spanCount":4,"errorCount":1}]}
- *   firstSpanId, instance, family and called: as in a search.
+ *   firstSpanId, firstName, instance, family and called: as in a search.
  *   Spans are sorted by start. resource: index in "resources". nodeId: mesh.node.id of the span or its resource.
  *   links: name and service of the linked span, if it is stored and in one of the first 1000 linked traces.
  *   A = {"key":"raft.term","type":T,"value":V}, and V by T:

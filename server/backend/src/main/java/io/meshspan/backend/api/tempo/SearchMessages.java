@@ -43,7 +43,7 @@ final class SearchMessages {
     }
     match.spansets().forEach(each -> trace.addSpanSets(spanset(each)));
     trace.setSpanSet(trace.getSpanSets(0));
-    for (ServiceCount each : ServiceCount.of(match.trace())) {
+    for (ServiceCount each : ServiceCount.of(match.trace(), Span::failed)) {
       trace.putServiceStats(
           each.name(),
           ServiceStats.newBuilder()

@@ -11,6 +11,7 @@ import {arrange, subtreeEnds, sumBelow} from './span-tree.js';
 /**
  * @typedef {object} Trace
  * @property {string} id
+ * @property {string} title
  * @property {number} titleRow of the span that names the trace
  * @property {any[]} spans as the API gave them, in row order
  * @property {bigint} start epoch nanoseconds of the earliest span
@@ -81,6 +82,7 @@ export function readTrace(answer, registry = NO_REGISTRY) {
     unfinished: rowsOf(answer.unfinished),
     selfTimes: new Map(answer.selfTimes?.map((/** @type {any} */ time) => [rowOf.get(time.spanId), time])),
     rootError: answer.rootError, incidents: answer.incidents, stalls: answer.stalls,
+    title: answer.firstName,
     titleRow: rowOf.get(answer.firstSpanId) ?? 0,
   };
 }

@@ -5,7 +5,7 @@ import {LABELS} from '../parts/invalid-filters.js';
 
 /** The filters of a search. Sends `state-change` with the parameters of the URL that change. */
 class SearchForm extends LitElement {
-  static properties = {state: {}, problems: {}, services: {}};
+  static properties = {state: {}, problems: {}, operations: {}, services: {}};
   static styles = [base, css`
     form { display: flex; flex-wrap: wrap; gap: var(--s2) var(--s3); align-items: end; }
     input { width: 100%; }
@@ -24,6 +24,8 @@ class SearchForm extends LitElement {
     this.state = {};
     /** @type {string[]} */
     this.services = [];
+    /** @type {string[]} of the chosen service */
+    this.operations = [];
     /** @type {Record<string, string>} messages by field */
     this.problems = {};
   }
@@ -47,7 +49,8 @@ class SearchForm extends LitElement {
     return html`<form role="search" @submit=${(/** @type {Event} */ event) => event.preventDefault()}>
       ${this.field('service', 'any', 'service', 'services')}
       <datalist id="services">${this.services.map(name => html`<option value=${name}></option>`)}</datalist>
-      ${this.field('operation', 'any', 'operation')}
+      ${this.field('operation', 'any', 'operation', 'operations')}
+      <datalist id="operations">${this.operations.map(name => html`<option value=${name}></option>`)}</datalist>
       ${this.field('tags', 'error=true tenant!=acme size>100', 'tags')}
       ${this.field('minDuration', '1.5ms', 'short')}
       ${this.field('maxDuration', '2s', 'short')}

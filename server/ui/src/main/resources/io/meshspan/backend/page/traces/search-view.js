@@ -117,6 +117,7 @@ class SearchView extends LitElement {
     return {
       traces, status, newest, registry, time, form: answer.form, problems: /** @type {string[]} */ (answer.problems ?? []), at: Date.now(), spans: answer.spans,
       isSlowestFirst: state.sort === 'duration', isLimited: Boolean(answer.partial && !answer.timedOut), isTimedOut: Boolean(answer.timedOut),
+      operations: services?.services.find((/** @type {any} */ each) => each.name === state.service)?.operations.map((/** @type {any} */ each) => each.name).slice(0, 500),
       services: [...new Set([...names, ...traces.flatMap(trace => trace.nodes.map(node => node.name))])].sort(),
     };
   }
@@ -178,7 +179,7 @@ class SearchView extends LitElement {
         <time-range ?hidden=${state.file && !isFixed(state)} .time=${state} .isLive=${isLive(state)} .isPaused=${this.search.isPaused}
           @switch-live=${this.switchLive} @state-change=${detail(change => this.write({...change, ...NO_SELECTION}))}></time-range></div>
       <section class="panel" aria-label="Filters"><search-form .state=${state} .services=${this.search.value?.services ?? []}
-        .problems=${this.problems} @state-change=${detail(change => this.write({...change, q: ''}))}></search-form>
+        .operations=${this.search.value?.operations ?? []} .problems=${this.problems} @state-change=${detail(change => this.write({...change, q: ''}))}></search-form>
         <div class="line"><query-line .query=${state.q || (form?.traceQl ?? '')} .time=${state} @query=${detail(text => go(this, pathOfQuery(text, state, {...kept, spans: state.spans})))}></query-line>
           <open-file .name=${state.file} @file-change=${detail(file => this.showFile(file))}></open-file></div></section>
       ${this.search.value?.problems.map(problem => html`<p class="notice" role="alert">${problem}</p>`)}

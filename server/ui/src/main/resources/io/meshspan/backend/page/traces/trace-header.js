@@ -105,9 +105,7 @@ class TraceHeader extends LitElement {
     const linked = trace.spans.filter(
       (/** @type {any} */ span) => span.attributes.at(-1)?.key === 'meshspan.linked_trace',
     ).length;
-    return html` <h1 class=${trace.colour[trace.titleRow]}>
-        <span class="mark"></span>${trace.spans[trace.titleRow].name}
-      </h1>
+    return html` <h1 class=${trace.colour[trace.titleRow]}><span class="mark"></span>${trace.title}</h1>
       ${stats([
         {
           label: 'Duration',

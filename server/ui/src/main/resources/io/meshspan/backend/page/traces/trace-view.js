@@ -116,7 +116,7 @@ class TraceView extends LitElement {
     const [answer, registry] = answers;
     const trace = readTrace(answer, registry);
     signal.throwIfAborted(); // what follows changes the title and the URL
-    document.title = `${trace.spans[trace.titleRow].name} · Meshspan`;
+    document.title = `${trace.title} · Meshspan`;
     // The waterfall of a single span, or of spans without a duration, is of no use; their details are.
     if ((trace.spans.length === 1 || isInstant(trace)) && !this.state.span) this.write({span: trace.spans[trace.titleRow].spanId});
     const shifts = clockShifts(trace);

@@ -34,7 +34,7 @@ final class TraceSummaries {
             .setSpanCount(trace.spans().size())
             .setErrorSpanCount(errors)
             .setOrphanSpanCount(orphans);
-    for (ServiceCount each : ServiceCount.of(trace)) {
+    for (ServiceCount each : ServiceCount.of(trace, Span::failed)) {
       summary.addServices(
           ServiceSummary.newBuilder()
               .setName(each.name())
