@@ -11,16 +11,19 @@ import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.vitals.Figure;
 import io.meshspan.diagnosis.vitals.Vitals;
+import io.meshspan.query.FamilyCounts;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.Change;
 import io.meshspan.query.changes.ChangeReport;
 import io.meshspan.query.changes.ChangeType;
 import io.meshspan.query.heatmap.Heatmap;
 import io.meshspan.query.heatmap.MatchingSpans;
+import io.meshspan.query.protocols.Rates;
 import io.meshspan.query.services.Component;
 import io.meshspan.query.services.Figures;
 import io.meshspan.query.services.ServiceDetails;
 import io.meshspan.query.services.ServiceMap;
+import io.meshspan.query.services.StoredSenders;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
@@ -198,6 +201,18 @@ final class FailedRequestsTest {
             MatchingSpans.of(queries, range, route, List.of(), MatchingSpans.Subset.ALL), 10);
     assertThat(List.of(heatmap.spanCount(), heatmap.errorCount()))
         .containsExactly(320L, (long) failures);
+    assertThat(StoredSenders.of(queries, range).senders().get(0).errorCount()).isEqualTo(failures);
+    assertThat(FamilyCounts.of(queries, range).families())
+        .extracting(each -> each.spanCount() + " " + each.errorCount())
+        .containsExactly("640 " + failures);
+    for (Rates.By by : Rates.By.values()) {
+      assertThat(
+              Rates.of(queries, range, by, Optional.empty()).groups().values().stream()
+                  .flatMap(group -> group.cells().values().stream())
+                  .mapToLong(step -> step.errorCount)
+                  .sum())
+          .isEqualTo(failures);
+    }
     assertThat(errorLines(queries, "shop", range))
         .singleElement()
         .asString()

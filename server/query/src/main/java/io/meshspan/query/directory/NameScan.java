@@ -9,10 +9,10 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.Rollups;
 import io.meshspan.query.directory.FoundNames.Name;
 import io.meshspan.query.protocols.Activity;
 import io.meshspan.query.protocols.ActivityScan;
-import io.meshspan.query.protocols.Rates;
 import io.meshspan.query.protocols.ReportScan.Selection;
 import io.meshspan.query.protocols.ScanBudget;
 import io.meshspan.query.services.SpanFacts;
@@ -81,12 +81,15 @@ final class NameScan {
   }
 
   private void addProtocols() {
-    for (String family :
-        Rates.of(queries, range, Rates.By.FAMILY, Optional.empty()).groups().keySet()) {
-      if (!family.equals(FamilyClassifier.OTHER) && !FamilyClassifier.isRuntime(family + ".")) {
-        names.add(new Name(NameType.PROTOCOL, family, Optional.empty()));
-      }
-    }
+    Set<String> families = new HashSet<>();
+    new Rollups(queries)
+        .forEachByName(
+            queries.mesh().isEmpty()
+                ? range
+                : ScanBudget.newest(queries, range, any -> true, MAX_SPANS, MAX_SPANS),
+            name -> !FamilyClassifier.isRuntime(name),
+            each -> queries.classifier().ofName(each.name()).ifPresent(families::add));
+    families.forEach(each -> names.add(new Name(NameType.PROTOCOL, each, Optional.empty())));
   }
 
   private void addNodesAndServices() {

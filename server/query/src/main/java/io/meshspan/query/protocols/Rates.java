@@ -8,11 +8,11 @@ import io.meshspan.query.Rollups;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Status;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -44,7 +44,7 @@ public record Rates(
   public static final class Step {
     private final long[] durations = new long[Long.SIZE];
     @JsonProperty long spanCount;
-    @JsonProperty long errorCount;
+    @JsonProperty public long errorCount;
 
     private void add(SpanRollup rollup) {
       spanCount += rollup.spans();
@@ -72,7 +72,7 @@ public record Rates(
     long minutes = SpanRollup.minuteOf(range.endEpochNanos()) - first + 1;
     long perStep = Math.max(1, (minutes + MAX_STEPS - 1) / MAX_STEPS);
     Map<String, Group> groups = new TreeMap<>();
-    Map<String, String> families = new HashMap<>();
+    Map<String, String> families = new ConcurrentHashMap<>();
     Function<String, String> familyOf =
         name ->
             families.computeIfAbsent(
@@ -84,23 +84,33 @@ public record Rates(
             ? range.startEpochNanos()
             : ScanBudget.readFrom(queries, range, isWanted, ScanBudget.MAX_PASSED);
     TimeRange read = new TimeRange(readFrom, range.endEpochNanos());
-    Consumer<SpanRollup> add =
-        each -> {
-          String name = by == By.FAMILY ? familyOf.apply(each.name()) : each.service();
-          Group group =
-              groups.computeIfAbsent(
-                  groups.size() < MAX_GROUPS || groups.containsKey(name)
-                      ? name
-                      : FamilyClassifier.OTHER,
-                  any -> new Group(new TreeMap<>()));
-          int index = (int) (Math.max(0, each.epochMinute() - first) / perStep);
-          group.cells().computeIfAbsent(index, any -> new Step()).add(each);
+    BiFunction<String, Long, Step> stepOf =
+        (given, minute) -> {
+          String name = by == By.FAMILY ? familyOf.apply(given) : given;
+          boolean fits = groups.size() < MAX_GROUPS || groups.containsKey(name);
+          return groups
+              .computeIfAbsent(
+                  fits ? name : FamilyClassifier.OTHER, any -> new Group(new TreeMap<>()))
+              .cells()
+              .computeIfAbsent((int) (Math.max(0, minute - first) / perStep), any -> new Step());
         };
+    Rollups rollups = new Rollups(queries);
     if (by == By.FAMILY) {
-      new Rollups(queries).forEachByName(read, isWanted, add);
+      rollups.forEachByName(
+          read, isWanted, it -> stepOf.apply(it.name(), it.epochMinute()).add(it));
     } else {
-      new Rollups(queries).forEachByService(read, isWanted, add);
+      rollups.forEachByService(
+          read, isWanted, it -> stepOf.apply(it.service(), it.epochMinute()).add(it));
     }
+    rollups.correctErrors(
+        read,
+        isWanted,
+        (spans, more) -> {
+          String name =
+              by == By.FAMILY ? spans.series().name() : spans.series().resource().service();
+          Step step = stepOf.apply(name, SpanRollup.minuteOf(spans.startEpochNanos()));
+          step.errorCount = Math.max(0, step.errorCount + more); // the store may have sampled
+        });
     return new Rates(
         first * SpanRollup.MINUTE_NANOS,
         perStep * SpanRollup.MINUTE_NANOS,

@@ -70,6 +70,14 @@ public record StoredSenders(@Json.UnixNano long end, List<Sender> senders, boole
               sum.recent += each.epochMinute() == lastWholeMinute ? each.spans() : 0;
               sum.lastMinute = Math.max(sum.lastMinute, each.epochMinute());
             });
+    new Rollups(queries)
+        .correctErrors(
+            range,
+            any -> true,
+            (spans, more) ->
+                sums.computeIfAbsent(spans.series().resource().service(), any -> new Sum())
+                        .errors +=
+                    more);
     Map<String, Long> lastSpans = lastSpans(queries, sums);
     return new StoredSenders(
         range.endEpochNanos(),
@@ -79,7 +87,7 @@ public record StoredSenders(@Json.UnixNano long end, List<Sender> senders, boole
                     new Sender(
                         each.getKey(),
                         each.getValue().spans,
-                        each.getValue().errors,
+                        Math.max(0, each.getValue().errors),
                         (double) each.getValue().recent / 60,
                         Optional.ofNullable(lastSpans.get(each.getKey()))))
             .sorted(Comparator.comparingLong(Sender::spanCount).reversed())
