@@ -31,6 +31,9 @@ final class SearchFormTest {
         trace
             .span(-1, i < 9 ? "shop" : "till", "GET /cart", "SERVER", 0, 1_000L * (i + 1))
             .with("code", i < 3 ? 503 : 200)
+            .with(
+                "size",
+                List.of("-3", "7", "60", "499.5", "500", "1000", "many").get(Math.min(i, 6)))
             .with("tenant", i < 5 ? "acme" : "a \"b\"")
             .with("zip", i < 2 ? "10115" : i < 6 ? (Object) 10115 : "01234")
             .with("ratio", i < 7 ? 1.0 : -0.5)
@@ -64,6 +67,11 @@ final class SearchFormTest {
           """
           code>=500                        | 3  |
           code<500                         | 9  |
+          size>=500                        | 2  |
+          size>60                          | 3  |
+          size<500                         | 4  |
+          size<=7                          | 2  |
+          size<499.75                      | 4  |
           code!=200                        | 3  |
           tenant!=acme                     | 7  |
           tenant=a "b"                     | 7  |
@@ -97,6 +105,47 @@ final class SearchFormTest {
     assertThat(found.at("/form/unknownAttributes")).isEmpty();
     assertThat(search("q=" + URLEncoder.encode(query, UTF_8)).get("traces"))
         .isEqualTo(found.get("traces"));
+  }
+
+  @Test
+  void numbersAreComparedAsTextOnlyIfSomeAreText() {
+    assertThat(search("attribute=code%3E500").at("/form/traceQl").asText())
+        .isEqualTo("{ span.code > 500 }");
+  }
+
+  @Test
+  void aRouteFromPathsIsListedOfferedAndFoundBesideSpansOfThatName() {
+    try (Backend other = Backend.start(BackendConfig.onFreePorts())) {
+      Client client = new Client(other);
+      long start = (System.currentTimeMillis() - 60_000) * 1_000_000;
+      for (int i = 0; i < 61; i++) {
+        client.postJson(
+            """
+            {"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"shop"}}]},
+             "scopeSpans":[{"spans":[{"traceId":"%032x","spanId":"00000000000000a1","name":"%s","kind":2,
+               "traceState":"ot=th:%d","startTimeUnixNano":"%d","endTimeUnixNano":"%4$d",
+               "attributes":[{"key":"url.path","value":{"stringValue":"/users/u%1$d"}}]}]}]}]}
+            """
+                .formatted(i + 1, i < 60 ? "GET" : "GET /users/{name}", i % 2 * 8, start + i));
+      }
+
+      assertThat(
+              client
+                  .json("/api/meshspan/search?operation=GET+/users/%7Bname%7D")
+                  .findValuesAsText("firstName"))
+          .hasSize(61)
+          .containsOnly("GET /users/{name}");
+      assertThat(
+              client
+                  .json("/api/meshspan/services")
+                  .at("/services/0/operations")
+                  .findValuesAsText("name"))
+          .containsExactly("GET", "GET /users/{name}");
+      assertThat(client.json("/api/meshspan/search?operation=GET").get("traces")).isEmpty();
+      JsonNode sampled = client.json("/api/meshspan/search?attribute=w3c.tracestate%3D+ot%3Dth:8");
+      assertThat(sampled.get("traces")).hasSize(30);
+      assertThat(sampled.at("/form/kept/tags").asText()).isEqualTo("w3c.tracestate=\"ot=th:8\"");
+    }
   }
 
   @Test

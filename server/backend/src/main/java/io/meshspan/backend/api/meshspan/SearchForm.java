@@ -5,18 +5,25 @@ import static io.meshspan.query.protocols.Completion.quoted;
 import static java.util.stream.Collectors.joining;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.query.traceql.ast.DurationLiteral;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
+import io.meshspan.store.TraceVisitor;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,6 +39,8 @@ record SearchForm(List<String> conditions, List<String> unknownAttributes) {
   private static final Pattern INTEGER = Pattern.compile("-?(0|[1-9]\\d{0,18})");
   private static final Pattern FLOAT =
       Pattern.compile("-?\\d{1,21}(\\.\\d+(e[+-]?\\d\\d?)?|e[+-]?\\d\\d?)");
+
+  private static final Pattern UNSIGNED = Pattern.compile("(0|[1-9]\\d{0,17})(\\.\\d+)?");
 
   /** The fields of a span that Jaeger shows as tags. */
   private static final Map<String, String> FIELDS =
@@ -58,7 +67,13 @@ record SearchForm(List<String> conditions, List<String> unknownAttributes) {
         throw new InvalidParameterException(
             "param 'attribute' must be a key, an operator and a value, not \"" + filter + "\"");
       }
-      List<String> any = form.alternatives(parts.group(1), parts.group(2), parts.group(3), keys);
+      List<String> any =
+          form.alternatives(
+              parts.group(1),
+              parts.group(2),
+              parts.group(3),
+              keys,
+              name -> mayHaveNumbersAsText(name, query.range(), queries));
       form.conditions.add(any.size() == 1 ? any.get(0) : "(" + String.join(" || ", any) + ")");
     }
     if (query.minDurationNanos() > 0) {
@@ -78,7 +93,11 @@ record SearchForm(List<String> conditions, List<String> unknownAttributes) {
 
   /** A comparison for each scope that has the key, and each type that the value can have. */
   private List<String> alternatives(
-      String key, String operator, String value, Set<AttributeKey> keys) {
+      String key,
+      String operator,
+      String value,
+      Set<AttributeKey> keys,
+      Predicate<String> hasNumbersAsText) {
     String word = value.toLowerCase(Locale.ROOT);
     if (key.equals("error") && operator.matches("!?=") && word.matches("t|true|1|f|false|0")) {
       boolean isError = word.matches("t|true|1") == operator.equals("=");
@@ -102,8 +121,38 @@ record SearchForm(List<String> conditions, List<String> unknownAttributes) {
     }
     for (String name : names) {
       literals(operator, value).forEach(literal -> any.add(name + " " + operator + " " + literal));
+      Matcher number = UNSIGNED.matcher(value);
+      if (operator.matches("[<>]=?") && number.matches() && hasNumbersAsText.test(name)) {
+        any.add(comparedAsText(name, operator, value, number.group(1).length()));
+      }
     }
     return any;
+  }
+
+  /** Zipkin and Micrometer send numbers so. True if a short search cannot rule it out. */
+  private static boolean mayHaveNumbersAsText(String name, TimeRange range, QueryService queries) {
+    Deadline deadline = new Deadline(Duration.ofMillis(500));
+    AtomicBoolean isFound = new AtomicBoolean();
+    queries.scan(
+        range,
+        TraceQl.parse("{ " + name + " =~ \"-?[0-9.]+\" }").requiredPredicate(),
+        TraceVisitor.asLongAs(
+            () -> !deadline.isExpired(),
+            trace -> {
+              isFound.set(true);
+              return TraceVisitor.Next.STOP;
+            }));
+    return isFound.get() || deadline.isExpired();
+  }
+
+  /** Texts compare like numbers if they have as many digits before the point. */
+  private static String comparedAsText(String name, String operator, String value, int digits) {
+    String others =
+        operator.startsWith(">")
+            ? "[0-9]{%d,}".formatted(digits + 1)
+            : "(-[0-9]+|[0-9]{0,%d})".formatted(digits - 1);
+    return "%1$s =~ \"%2$s%3$s\" || (%1$s =~ \"[0-9]{%4$d}%3$s\" && %1$s %5$s \"%6$s\")"
+        .formatted(name, others, "([.][0-9]+)?", digits, operator, value);
   }
 
   /** The form has no types, and in TraceQL a value of another type never matches. */

@@ -2,6 +2,7 @@ package io.meshspan.backend.api.meshspan;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.heatmap.Area;
 import io.meshspan.query.heatmap.MatchingSpans;
@@ -9,10 +10,14 @@ import io.meshspan.query.heatmap.MatchingSpans.Subset;
 import io.meshspan.query.protocols.Completion;
 import io.meshspan.query.protocols.NodeSearch;
 import io.meshspan.query.traceql.TraceQl;
+import io.meshspan.store.Operation;
 import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TextField;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.model.Resource;
+import io.meshspan.store.model.SpanKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +31,9 @@ import java.util.stream.Stream;
  * @param spans the matching spans of the whole range, regardless of the area
  */
 record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, Form form) {
+  /** TraceQL has no field for it. */
+  private static final String TRACE_STATE = "w3c.tracestate=";
+
   private static final List<String> AREA =
       List.of("areaStart", "areaEnd", "areaMinDuration", "areaMaxDuration", "areaFailed");
 
@@ -51,8 +59,19 @@ record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, For
     Optional<String> spanName =
         query.operation().filter(name -> isSpanName(name, query.service(), queries));
     Optional<String> operation = query.operation().filter(any -> spanName.isEmpty());
-    SearchForm form = SearchForm.of(spanName, query, parameters.all("attribute"), queries);
     Map<String, String> kept = new TreeMap<>();
+    List<String> filters = new ArrayList<>();
+    SpanPredicate condition = query.condition();
+    for (String filter : parameters.all("attribute")) {
+      if (filter.startsWith(TRACE_STATE)) {
+        String state = filter.substring(TRACE_STATE.length()).strip();
+        kept.put("tags", TRACE_STATE + Completion.quoted(state));
+        condition = condition.and(new SpanPredicate.OnText(TextField.TRACE_STATE, state));
+      } else {
+        filters.add(filter);
+      }
+    }
+    SearchForm form = SearchForm.of(spanName, query, filters, queries);
     node.ifPresent(name -> kept.put("service", name));
     operation.ifPresent(name -> kept.put("operation", name));
     // The stores find a service faster than an attribute of its resource.
@@ -60,15 +79,6 @@ record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, For
         node.map(name -> NodeSearch.spansOf(name, queries))
             .or(() -> service.map(name -> new SpanPredicate.OnService(name::equals)))
             .orElse(SpanPredicate.anything());
-    TraceQuery rest =
-        new TraceQuery(
-            Optional.empty(),
-            operation,
-            query.condition(),
-            0,
-            Long.MAX_VALUE,
-            query.range(),
-            query.limit());
     List<TraceQl> traceQl =
         Stream.of(parameters.text("q").orElse(""), form.traceQl(Stream.empty()))
             .filter(text -> !text.isEmpty())
@@ -78,7 +88,9 @@ record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, For
         MatchingSpans.of(
             queries,
             query.range(),
-            sender.and(rest.predicate()),
+            sender
+                .and(condition)
+                .and(operation.map(SpanPredicate::ofOperation).orElse(SpanPredicate.anything())),
             traceQl,
             Subset.valueOf(subset.toUpperCase(Locale.ROOT))),
         parameters.names().stream().anyMatch(AREA::contains)
@@ -92,11 +104,21 @@ record SearchParameters(MatchingSpans spans, Optional<Area> area, int limit, For
             form.unknownAttributes()));
   }
 
+  /** False if the spans of the operation may differ from those with this name. */
   private static boolean isSpanName(String name, Optional<String> service, QueryService queries) {
-    return queries.operationsByService().entrySet().stream()
-        .filter(each -> service.map(each.getKey()::equals).orElse(true))
-        .flatMap(each -> each.getValue().stream())
-        .anyMatch(each -> each.name().equals(name));
+    List<Operation> all =
+        service
+            .map(queries::operations)
+            .orElseGet(
+                () ->
+                    queries.operationsByService().values().stream().flatMap(List::stream).toList());
+    return all.stream().anyMatch(it -> it.name().equals(name))
+        && all.stream()
+            .noneMatch(
+                it ->
+                    it.kind() == SpanKind.SERVER
+                        && (OperationNames.mayHaveRoute(it.name(), name)
+                            || (it.name().equals(name) && OperationNames.lacksRoute(name))));
   }
 
   private static Area area(QueryParameters parameters) {
