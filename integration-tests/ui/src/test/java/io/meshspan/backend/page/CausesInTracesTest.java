@@ -96,6 +96,7 @@ class CausesInTracesTest {
   void aSlowTraceIsComparedWithOneFromBeforeTheFaultStatementByStatement() {
     person.opens("/trace/" + slowReport.traceId());
     person.sees("reports 5 db");
+    person.forgetsComplaints(); // /health/live, which another test ends on, has no icon
     person.does("all(document, 'button').find(each => each.innerText === 'Compare').click()");
 
     person.sees("GET /report server 21 ms reports 500 ms reports +479 ms");
@@ -103,6 +104,9 @@ class CausesInTracesTest {
     person.sees(
         "FROM items WHERE id > ? absent 45 ms in total, 3 spans, slowest 15 ms on reports ! added");
     assertThat(person.text()).containsPattern("Baseline: .* 2 spans This trace: .* 5 spans Change");
+    person.clicks("p.muted a");
+    person.hasAskedFor("operation=GET");
+    person.sees("Duration 600 spans");
     person.hasNoComplaintFromTheBrowser();
   }
 

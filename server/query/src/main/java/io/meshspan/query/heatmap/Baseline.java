@@ -1,11 +1,11 @@
 package io.meshspan.query.heatmap;
 
-import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.TraceSummary;
 import io.meshspan.query.analysis.TraceComparison.Operation;
 import io.meshspan.query.heatmap.MatchingSpans.Subset;
+import io.meshspan.query.services.SpanFacts;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Span;
@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The healthy trace that another is compared with: the median of the same request without errors,
@@ -38,7 +39,10 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
   /** A duration is usual up to this multiple of the slowest in the fastest run. */
   private static final double TOLERANCE = 1.5;
 
-  private record Candidate(TraceId id, long start, long nanos, long errors) {}
+  /** Traces of one request have most of their steps in common. */
+  private static final double MAX_DISTANCE = 0.49;
+
+  private record Candidate(TraceId id, long start, long nanos, long errors, double distance) {}
 
   /**
    * Searches the day before and after a trace.
@@ -54,10 +58,13 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
             queries.inMesh(MeshId.of(request.resource())),
             before.isPresent() ? new TimeRange(around.startEpochNanos(), at) : around,
             new SpanPredicate.OnService(request.service()::equals)
-                .and(SpanPredicate.ofOperation(new OperationNames().of(request))),
+                .and(new SpanPredicate.OnKind(Set.of(request.kind())))
+                .and(SpanPredicate.ofOperation(queries.operationNames().of(request))),
             List.of(),
             Subset.ALL);
     List<Candidate> all = sample(named, trace);
+    double limit = maxDistanceOf(all);
+    all.removeIf(each -> each.distance() > limit);
     double usual = TOLERANCE * slowestOfFastestRun(all);
     Optional<Baseline> typical = median(all, usual, true);
     long nanos = longestSpan(trace);
@@ -66,29 +73,38 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
     }
     // The fault may be in every period, or so old that the sample has too few healthy traces.
     MatchingSpans faster = named.having(SpanPredicate.OnDuration.between(0, nanos / 2));
-    return median(sample(faster, trace), nanos / 2.0, false)
+    List<Candidate> fast = sample(faster, trace);
+    fast.removeIf(each -> each.distance() > limit);
+    return median(fast, nanos / 2.0, false)
         .filter(each -> each.errorCount() <= typical.get().errorCount())
         .or(() -> typical);
   }
 
   /** The other traces of the same request that have the fewest errors, oldest first. */
   private static List<Candidate> sample(MatchingSpans spans, Trace of) {
-    Operation request = Operation.of(TraceSummary.first(of));
     Set<Operation> steps = stepsOf(of);
     List<Candidate> found = new ArrayList<>();
-    TraceSample.read(
-        spans,
-        (trace, matching) -> {
-          Span first = TraceSummary.first(trace);
-          if (!trace.id().equals(of.id())
-              && matching.contains(first)
-              && Operation.of(first).equals(request)
-              && overlap(steps, stepsOf(trace))) {
-            found.add(
-                new Candidate(
-                    trace.id(), first.startEpochNanos(), longestSpan(trace), errorsIn(trace)));
-          }
-        });
+    TraceSample read =
+        TraceSample.read(
+            spans,
+            (trace, matching) -> {
+              Span first = TraceSummary.first(trace);
+              double distance = distance(steps, stepsOf(trace));
+              if (!trace.id().equals(of.id())
+                  && matching.contains(first)
+                  && distance <= MAX_DISTANCE) {
+                found.add(
+                    new Candidate(
+                        trace.id(),
+                        first.startEpochNanos(),
+                        longestSpan(trace),
+                        errorsIn(trace),
+                        distance));
+              }
+            });
+    if (!read.isComplete()) {
+      spans.queries().warnOfTimeLimit("The baseline may not be a typical trace.");
+    }
     long fewest = found.stream().mapToLong(Candidate::errors).min().orElse(0);
     found.removeIf(each -> each.errors() > fewest);
     found.sort(Comparator.comparingLong(Candidate::start));
@@ -98,18 +114,30 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
   private static Set<Operation> stepsOf(Trace trace) {
     Operation request = Operation.of(TraceSummary.first(trace));
     return trace.spans().stream()
+        .filter(span -> !SpanFacts.isReport(span.name())) // the agent adds them to slow traces
         .map(Operation::of)
         .filter(each -> !each.equals(request))
         .collect(Collectors.toSet());
   }
 
+  /** The share of the shorter trace's steps that the longer lacks. A fault adds or skips steps. */
+  private static double distance(Set<Operation> own, Set<Operation> others) {
+    double fewest = Math.min(own.size(), others.size());
+    if (fewest == 0) {
+      return own.isEmpty() ? 0 : MAX_DISTANCE;
+    }
+    return 1 - (double) own.stream().filter(others::contains).count() / fewest;
+  }
+
   /**
-   * Whether most steps of the shorter trace are in the longer one. A fault adds steps or skips
-   * them; another request under the same name, as of a gateway or GraphQL, has different ones.
+   * Traces with other steps than the closest are another request under the same name, as of a
+   * gateway, if they occur at the same time. Otherwise they are another version of this one.
    */
-  private static boolean overlap(Set<Operation> some, Set<Operation> others) {
-    int fewest = Math.min(some.size(), others.size());
-    return fewest == 0 || 2 * some.stream().filter(others::contains).count() > fewest;
+  private static double maxDistanceOf(List<Candidate> all) {
+    double close = all.stream().mapToDouble(Candidate::distance).min().orElse(0) + 0.05;
+    int[] at = IntStream.range(0, all.size()).filter(i -> all.get(i).distance() <= close).toArray();
+    int between = at.length == 0 ? 0 : at[at.length - 1] - at[0] + 1 - at.length;
+    return 3 * between >= all.size() - at.length ? close : MAX_DISTANCE;
   }
 
   private static long slowestOfFastestRun(List<Candidate> all) {

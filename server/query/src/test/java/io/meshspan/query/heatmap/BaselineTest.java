@@ -2,8 +2,11 @@ package io.meshspan.query.heatmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.query.QueryClient;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.StoreWarnings;
 import io.meshspan.store.SpanStore;
+import io.meshspan.store.StoreWarning;
 import io.meshspan.store.memory.MemoryStore;
 import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Attribute;
@@ -14,6 +17,7 @@ import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,6 +100,32 @@ final class BaselineTest {
   }
 
   @Test
+  void aSearchThatRunsOutOfTimeSaysSo() {
+    requests(20, 21);
+    StoreWarnings warnings = new StoreWarnings();
+    QueryClient client =
+        new QueryClient() {
+          @Override
+          public boolean isActive() {
+            return true;
+          }
+
+          @Override
+          public StoreWarnings warnings() {
+            return warnings;
+          }
+        };
+    QueryService queries =
+        QueryService.of(store).withScanTime(Duration.ofNanos(-2)).askedBy(client);
+
+    var unused = Baseline.of(request(500), OptionalLong.empty(), queries);
+
+    assertThat(queries.warnings().list())
+        .extracting(StoreWarning::message)
+        .containsExactly("A query ran out of time. The baseline may not be a typical trace.");
+  }
+
+  @Test
   void theHealthyPeriodMayFollowTheFault() {
     Trace slow = request(500);
     requests(300, 500);
@@ -158,6 +188,35 @@ final class BaselineTest {
 
     assertThat(millis(baseline(slow))).isBetween(16.0, 26.0);
     assertThat(baseline(request(500, "authorize", "load report"))).isEmpty();
+  }
+
+  @Test
+  void ofRequestsThatShareMostStepsItIsOneWithTheSameSteps() {
+    for (int i = 0; i < 30; i++) {
+      requests(5, 5, "authorize", "load cart", "load prices", "load ads");
+      requests(5, 1);
+      requests(1, 21, "authorize", "load cart", "load prices", "quote");
+    }
+
+    assertThat(millis(baseline(request(500, "authorize", "load cart", "load prices", "quote"))))
+        .isBetween(16.0, 26.0);
+  }
+
+  @Test
+  void aVersionMayReplaceAStep() {
+    requests(100, 21, "authorize", "load cart", "old query");
+    requests(100, 500, "authorize", "load cart", "new query");
+
+    assertThat(millis(baseline(request(2_000, "authorize", "load cart", "new query"))))
+        .isBetween(16.0, 26.0);
+  }
+
+  @Test
+  void whatTheAgentAddsToSlowTracesIsNoStep() {
+    requests(30, 21, "call", "serve");
+    requests(30, 500, "call", "runtime.open_span");
+
+    assertThat(millis(baseline(request(500, "call", "runtime.open_span")))).isBetween(16.0, 26.0);
   }
 
   @Test

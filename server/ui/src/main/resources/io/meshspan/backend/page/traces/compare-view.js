@@ -9,6 +9,7 @@ import {pathTo, readState, tracePath} from '../model/route.js';
 import {counted} from '../model/sums.js';
 import {duration, shortTime} from '../model/time.js';
 
+const HOUR = 3_600_000_000_000n;
 const DEFAULTS = Object.freeze({first: '', second: '', before: ''});
 
 /** @param {URL} url */
@@ -147,6 +148,8 @@ function differences({first, second, baseline, rows, partial}) {
             href=${pathTo('/traces', {
               service: second.service,
               operation: second.name,
+              from: String(BigInt(first.startUnixNano) - HOUR),
+              to: String(BigInt(first.startUnixNano) + HOUR),
               file: api.isInFile(second.traceId) ? api.openFileName() : '',
             })}
             >Find another</a
