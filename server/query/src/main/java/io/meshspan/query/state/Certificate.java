@@ -24,8 +24,12 @@ public record Certificate(@JsonUnwrapped Report report, String id, @Json.UnixNan
             Duration.ofDays(1),
             SpanNames.SPIFFE_SVID_FETCH,
             SpanNames.SPIFFE_SVID_RENEWAL);
-    Reports used = Reports.read(queries, range, Reports.RECENT, SpanNames.SPIFFE_MTLS_HANDSHAKE);
-    long recent = range.startEpochNanos() - Reports.RECENT.toNanos();
+    long end = range.endEpochNanos();
+    long recent = end - Reports.RECENT.toNanos();
+    // Handshakes are frequent, and matter only after an expiry.
+    long expired = newestOf(issued.all()).mapToLong(Certificate::expiry).reduce(end, Math::min);
+    TimeRange after = new TimeRange(Math.max(recent, expired), end);
+    Reports used = Reports.read(queries, after, Duration.ZERO, SpanNames.SPIFFE_MTLS_HANDSHAKE);
     Map<List<?>, Long> lastSeen = new HashMap<>(); // of each mesh, and of each of its nodes
     for (Report each : Stream.concat(issued.all().stream(), used.all().stream()).toList()) {
       lastSeen.merge(List.of(each.mesh()), Math.max(recent, each.start()), Math::max);
@@ -45,7 +49,8 @@ public record Certificate(@JsonUnwrapped Report report, String id, @Json.UnixNan
   private static Stream<Certificate> newestOf(List<Report> all) {
     String ttl = AttributeNames.SPIFFE_SVID_TTL;
     List<Report> received = all.stream().filter(it -> it.finite(ttl).isPresent()).toList();
-    return Reports.groups(received, it -> List.of(it.node(), it.text(AttributeNames.SPIFFE_ID)))
+    return Reports.groups(
+            received, it -> List.of(it.mesh(), it.node(), it.text(AttributeNames.SPIFFE_ID)))
         .stream()
         .map(Reports::last)
         .map(

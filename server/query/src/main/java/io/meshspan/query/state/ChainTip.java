@@ -39,7 +39,10 @@ public record ChainTip(
         .replay(
             all ->
                 Reports.groupsByOptional(
-                        all.stream().filter(it -> heightOf(it) >= 0).toList(),
+                        all.stream()
+                            .dropWhile(it -> it.start() < Reports.leftBefore(all, range))
+                            .filter(it -> heightOf(it) >= 0)
+                            .toList(),
                         AttributeNames.LEDGER_CHAIN_ID)
                     .stream()
                     .flatMap(ChainTip::ofChain));

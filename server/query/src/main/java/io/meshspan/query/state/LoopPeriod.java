@@ -30,12 +30,12 @@ public record LoopPeriod(
         .replay(
             all ->
                 Reports.groups(all, Report::node).stream()
-                    .flatMap(LoopPeriod::ofNode)
+                    .flatMap(own -> ofNode(own, Reports.leftBefore(all, range)))
                     .filter(it -> it.until.orElse(Long.MAX_VALUE) >= range.startEpochNanos())
                     .sorted(Comparator.comparingLong(it -> -it.until.orElse(Long.MAX_VALUE))));
   }
 
-  private static Stream<LoopPeriod> ofNode(List<Report> cycles) {
+  private static Stream<LoopPeriod> ofNode(List<Report> cycles, long leftBefore) {
     List<LoopPeriod> periods = new ArrayList<>();
     for (int first = 0, next = 1; next <= cycles.size(); next++) {
       boolean isHealthy = wasHealthy(cycles.get(first));
@@ -47,7 +47,8 @@ public record LoopPeriod(
         first = next;
       }
     }
-    return periods.stream();
+    return periods.stream()
+        .filter(it -> it.until.isPresent() || Reports.last(cycles).start() >= leftBefore);
   }
 
   private static boolean wasHealthy(Report cycle) {

@@ -66,7 +66,7 @@ public record Proposal(
         own.stream().filter(it -> it.is(SpanNames.DAO_VOTE_CAST) && !it.hasError()).toList();
     Map<String, Double> weights = new TreeMap<>();
     Map<String, Set<String>> voters = new TreeMap<>();
-    // Every node may report a vote, and an account has one.
+    // Every node may report a vote, and only the last of an account counts.
     for (List<Report> same :
         Reports.groups(
             votes,
@@ -80,7 +80,9 @@ public record Proposal(
           vote.finite(AttributeNames.DAO_VOTE_WEIGHT)
               .or(() -> vote.finite(AttributeNames.DAO_VOTE_RAW_WEIGHT));
       weights.merge(choice, weight.orElse(1.0), Double::sum);
-      same.forEach(it -> voters.computeIfAbsent(choice, any -> new TreeSet<>()).add(it.node()));
+      same.stream()
+          .filter(it -> it.text(AttributeNames.DAO_VOTE_CHOICE).equals(choice))
+          .forEach(it -> voters.computeIfAbsent(choice, any -> new TreeSet<>()).add(it.node()));
     }
     Optional<Report> check =
         own.stream().filter(it -> it.is(SpanNames.DAO_QUORUM_CHECK)).reduce((a, b) -> b);

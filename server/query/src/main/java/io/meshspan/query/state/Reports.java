@@ -78,6 +78,16 @@ public record Reports(List<Report> all, Optional<Long> readFrom) {
         items.stream().limit(MAX_ITEMS).toList(), readFrom, items.size() > MAX_ITEMS);
   }
 
+  /**
+   * A node that has been silent since this time has left its mesh. It does not depend on the
+   * range's start, unless the whole mesh has ended: a range with its end shows its last state.
+   */
+  static long leftBefore(List<Report> ofMesh, TimeRange range) {
+    long newest = last(ofMesh).start();
+    long limit = range.endEpochNanos() - RECENT.toNanos();
+    return newest < limit && range.contains(newest) ? newest - RECENT.toNanos() : limit;
+  }
+
   static Collection<List<Report>> groups(List<Report> reports, Function<Report, ?> key) {
     return reports.stream()
         .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))

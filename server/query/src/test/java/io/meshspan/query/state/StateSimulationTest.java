@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -183,6 +184,7 @@ final class StateSimulationTest {
         .extracting(Certificate::id)
         .containsExactly("running");
     assertThat(Certificate.of(queries, range(9_000, 9_020)).items()).isEmpty();
+    assertThat(Certificate.of(queries, range(0, 9_020)).items()).isEmpty();
   }
 
   @ParameterizedTest
@@ -229,6 +231,16 @@ final class StateSimulationTest {
                     Collectors.toMap(
                         it -> "dao.id=" + it.dao().orElseThrow() + " dao.proposal.id=" + it.id(),
                         Proposal::weights)));
+  }
+
+  @Test
+  void aChangedVoteCountsOnlyWithItsLastChoiceAndNode() {
+    add(0, "a", "dao.vote_cast", "dao.proposal.id=7 dao.voter=v dao.vote.choice=for");
+    add(1, "b", "dao.vote_cast", "dao.proposal.id=7 dao.voter=v dao.vote.choice=against");
+
+    assertThat(Proposal.of(queries, range(0, 10)).items())
+        .map(it -> it.weights() + " " + it.voters())
+        .containsExactly("{against=1.0} {against=[b]}");
   }
 
   @Test
@@ -288,6 +300,35 @@ final class StateSimulationTest {
                             + (it.isOutvoted() ? it.report().node() + " forked" : ""))
                 .sorted()
                 .collect(Collectors.joining()));
+  }
+
+  /** Node b falls silent after 10 minutes, and a after an hour. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1400, ab",
+    "1399, 1400, ab",
+    "0, 1600, a",
+    "1300, 1600, a",
+    "0, 3000, a",
+    "2700, 3000, a",
+    "0, 9000, a",
+    "3500, 9000, a",
+    "4000, 9000, ''"
+  })
+  void aSilentNodeHasLeftWhereverTheRangeBegins(int from, int to, String nodes) {
+    for (int second = 0; second < 3_600; second += 20) {
+      for (String node : second < 600 ? List.of("a", "b") : List.of("a")) {
+        add(second, node, "ledger.status", "ledger.block.height=" + second);
+        add(second, node, "mape_k.cycle", "mape_k.cycle.outcome=degraded");
+      }
+    }
+
+    assertThat(ChainTip.of(queries, range(from, to)).items())
+        .map(it -> it.report().node())
+        .containsExactlyElementsOf(nodes.chars().mapToObj(Character::toString).toList());
+    assertThat(LoopPeriod.of(queries, range(from, to)).items())
+        .map(it -> it.report().node())
+        .containsExactlyElementsOf(nodes.chars().mapToObj(Character::toString).toList());
   }
 
   @Test
