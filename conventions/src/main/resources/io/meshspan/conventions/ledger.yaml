@@ -581,7 +581,7 @@ groups:
     brief: A Merkle proof does not lead to the root in its block's header.
     check: Open the trace to see who has made the proof, and compare that node's block with others.
     next: Open the trace, and compare the block of the node that made the proof with its peers'.
-    sentence: "{nodes} found an invalid Merkle proof, for leaf {ledger.merkle.leaf}."
+    sentence: "{nodes} made or received an invalid Merkle proof, last for leaf {ledger.merkle.leaf}."
     about: mesh
     evidence:
       - {span: ledger.merkle_proof, attribute: ledger.merkle.valid, is: "false"}

@@ -162,7 +162,7 @@ final class FamilyChecksTest {
         .below(check)
         .add();
 
-    assertThat(sentence()).startsWith("a and c found an invalid Merkle proof");
+    assertThat(sentence()).startsWith("a and c made or received an invalid Merkle proof");
   }
 
   @Test
