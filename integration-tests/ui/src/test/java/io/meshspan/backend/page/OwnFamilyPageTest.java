@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,10 +33,14 @@ class OwnFamilyPageTest {
   }
 
   private void start(String yaml) throws IOException {
+    start("dht.yaml", yaml);
+  }
+
+  private void start(String file, String yaml) throws IOException {
     Families families =
         Families.of(
             RegistryJson.withoutOpenTelemetry(
-                FamilyFolder.load(Files.writeString(folder.resolve("dht.yaml"), yaml))));
+                FamilyFolder.load(Files.writeString(folder.resolve(file), yaml))));
     page =
         PageUnderTest.on(
             BackendConfig.onFreePorts()
@@ -99,6 +104,26 @@ class OwnFamilyPageTest {
     person.clicks(".incident-rows a");
     person.sees("gave up on key-7.");
     person.sees("Most hops");
+  }
+
+  @Test
+  void aViewWithoutFiguresMarksTheMinorityOfAnInvariant() throws IOException {
+    start("paxos.yaml", Files.readString(Path.of("../../examples/paxos/families/paxos.yaml")));
+    TraceScript trace = new TraceScript(TRACE.replace('d', 'e'), System.currentTimeMillis());
+    for (String node : List.of("lima", "oslo", "riga")) {
+      trace
+          .span(-1, node, "paxos.propose", "INTERNAL", 0, 900)
+          .with("paxos.slot", 4)
+          .with("paxos.value", node.equals("riga") ? "tea" : "milk");
+    }
+    page.sends(trace);
+    person.watches("/protocols/paxos");
+
+    person.sees("Two values chosen riga not in the majority");
+    person.waits(
+        """
+        (({areas, marks}) => areas.length === 1 && marks.some(mark => mark.label.startsWith('riga,')
+          && mark.y > areas[0].y && mark.y < areas[0].y + areas[0].height))(all(document, 'mark-chart')[0].scene)""");
   }
 
   @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the pages show incidents that have ended: oslo's slow disk and crash, and a partition. */
+/** How the pages show incidents that have ended: slow disks, crashes and a partition. */
 @ExtendWith(OpenPage.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("browser")
@@ -48,7 +48,9 @@ class PastIncidentsPageTest {
         List.of(
             finding(1, "slow-disk", "Slow disk", "oslo", 10, 3_000),
             finding(2, "kill", "Node crashed", "oslo", 50, 11_700),
-            finding(3, "partition", "Network partition", "riga", 100, 60_000));
+            finding(3, "partition", "Network partition", "riga", 100, 60_000),
+            finding(4, "slow-disk", "Slow disk", "bern", 200, 30_000),
+            finding(5, "kill", "Node crashed", "bern", 210, 20_000));
     Files.writeString(
         data.resolve("findings.json"),
         "{\"version\": 1, \"savedAt\": \"%s\", \"findings\": %s}"
@@ -68,6 +70,9 @@ class PastIncidentsPageTest {
           .span(-1, peer, "mesh.message_forward", "PRODUCER", 110_000_000, 10)
           .with("mesh.next_hop.id", "riga");
     }
+    messages
+        .span(-1, "bern", "mesh.message_forward", "PRODUCER", 205_000_000, 10)
+        .with("mesh.next_hop.id", "riga");
     page.sends(messages);
   }
 
@@ -89,6 +94,13 @@ class PastIncidentsPageTest {
     person.waits("all(document, 'a.badge').length > 0");
     assertThat(person.ask("all(document, 'a.badge').map(each => each.pathname)"))
         .isEqualTo(List.of("/incident/2"));
+  }
+
+  @Test
+  void theMapOfNodesNamesACrashBeforeAnOlderFault() {
+    person.opens("/?" + between(200, 215));
+
+    person.sees("bern Node crashed, …");
   }
 
   @Test

@@ -192,6 +192,23 @@ class ViewStatePageTest {
   }
 
   @Test
+  void aSilentReplicaIsBehindAfterManyUpdatesAndUnderAFilter() {
+    for (int i = 0; i < 250; i++) {
+      TraceScript trace = trace();
+      for (String node : i == 0 ? NODES : NODES.subList(0, 3)) {
+        span(trace, 1_500 + i, node, node.equals("a") ? "crdt.broadcast" : "crdt.merge")
+            .with("crdt.key", "carts");
+      }
+      page.sends(trace);
+    }
+
+    open("crdt", 1_730, 1_760, "{ resource.service.name = \"a\" }");
+
+    person.sees("Replicas behind d since");
+    person.sees("Updates that reached all 0 of 20 ");
+  }
+
+  @Test
   void divergedKeysAreThoseOfTheIncident() {
     TraceScript trace =
         new TraceScript("%032x".formatted(++traces), System.currentTimeMillis() - 2_000);
@@ -212,6 +229,27 @@ class ViewStatePageTest {
   }
 
   @Test
+  void theMinorityOfAViolatedInvariantIsNamed() {
+    TraceScript trace =
+        new TraceScript("%032x".formatted(++traces), System.currentTimeMillis() - 2_000);
+    for (String node : List.of("a", "b", "c", "d", "e")) {
+      span(trace, 0, node, "contract.call")
+          .with("contract.function", "pay()")
+          .with("contract.transaction.id", "0x1")
+          .with("contract.result.hash", "bd".contains(node) ? "ff" : "00");
+      span(trace, 0, node, "dao.proposal_execute")
+          .with("dao.proposal.id", "9")
+          .with("dao.proposal.outcome", node.equals("c") ? "defeated" : "executed");
+    }
+    page.sends(trace);
+
+    person.watches("/protocols/contract");
+    person.sees("Different results for one transaction b, d not in the majority");
+    person.watches("/protocols/dao");
+    person.sees("Conflicting executions of a proposal c not in the majority");
+  }
+
+  @Test
   void modelsAreInTheOrderOfTheirVersionsAndHoldTheirLastAccuracy() {
     TraceScript trace = trace();
     span(trace, 1, "a", "ml.evaluation")
@@ -229,6 +267,24 @@ class ViewStatePageTest {
 
     person.seesMark("a", "0.87");
     assertThat(person.text()).containsPattern("m 8 .* m 10 .* m 11 .* m 12 ");
+  }
+
+  @Test
+  void aRangeThatIsCutToItsNewestSpansSaysSoAtTheTop() {
+    TraceScript trace = trace();
+    for (int i = 1; i <= 52_000; i++) {
+      span(trace, 2_400 + i / 100, "a", "mape_k.cycle");
+      if (i % 1_000 == 0) {
+        page.sends(trace);
+        trace = trace();
+      }
+    }
+
+    open("mape_k", 2_400, 3_000, "");
+    person.sees("Too many spans. Some panels cover only the end");
+    open("mape_k", 2_900, 3_000, "");
+    person.sees("Not healthy none");
+    assertThat(person.text()).doesNotContain("Too many spans.");
   }
 
   @Test

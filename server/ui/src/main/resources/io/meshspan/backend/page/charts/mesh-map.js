@@ -3,6 +3,7 @@
 import {html, svg} from 'lit';
 import {localName, shortened, nodePath} from '../model/meshes.js';
 import {GONE, linkName} from '../model/protocols.js';
+import {weightOf} from '../model/service-findings.js';
 import {byName} from '../model/sums.js';
 
 /**
@@ -30,6 +31,7 @@ export function withState(heard, open) {
     isGone: missed.includes(name),
     fault: open
       .filter(finding => finding.subjects.includes(name))
+      .sort((a, b) => weightOf(b) - weightOf(a))
       .map(finding => finding.title)
       .join(', '),
   }));

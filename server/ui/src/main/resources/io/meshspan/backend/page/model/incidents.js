@@ -24,7 +24,7 @@ import {pathTo} from './route.js';
  * @property {Note[]} [notes]
  * @property {string[]} traces
  * @property {Evidence[]} evidence
- * @property {Array<{node: string, name: string}>} [criteria] what must recover
+ * @property {Array<{node: string, name: string, value?: string}>} [criteria] what must recover
  * @property {string} [silencedBy] the ID of a silence
  * @property {number} incident
  * @property {number | null} cause

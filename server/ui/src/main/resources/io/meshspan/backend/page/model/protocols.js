@@ -1,11 +1,11 @@
 // @ts-check
 // The families that have a view, and which view shows a finding.
 import {groupPath, selectionOf, topicPath} from './consumers.js';
-import {namedMesh, nodePath} from './meshes.js';
+import {localName, namedMesh, nodePath} from './meshes.js';
 import {isOfRing, ringStateOf} from './rings.js';
 import {pathTo, servicePath, tracePath} from './route.js';
 import {affectedNodes, servicesOf} from './service-findings.js';
-import {epochNanos} from './sums.js';
+import {epochNanos, groups, last} from './sums.js';
 
 /** @typedef {import('./incidents.js').Finding} Finding */
 
@@ -42,6 +42,21 @@ export const GONE = ['silent', 'kill', 'pause'];
 /** The nodes that these open findings report as gone. @param {Finding[]} open */
 export const goneNodes = open =>
   open.filter(({kind}) => GONE.includes(kind)).flatMap(({about}) => about.flatMap(({names}) => names));
+
+/**
+ * The nodes whose value no majority has, in the latest violation of an invariant. Each of its nodes has a criterion
+ * "TIME KEY IS-SHARED VALUE".
+ * @param {Finding} finding
+ */
+export function outvotedIn({criteria = [], mesh}) {
+  const claims = criteria.flatMap(({node, value = ''}) => {
+    const [, time, side] = value.match(/^(\d+) \S+ (?:true|false) (.*)/s) ?? [];
+    return time ? {node: localName(node, mesh), time, side} : [];
+  });
+  const latest = claims.filter(({time}) => time === last(claims).time);
+  const sides = [...groups(latest, claim => claim.side).values()];
+  return sides.flatMap(side => (2 * side.length > latest.length ? [] : side.map(claim => claim.node)));
+}
 
 /** The kinds that the view of their family does not show. */
 const WITHOUT_VIEW = [

@@ -20,7 +20,7 @@ export const strengthOf = mark => (mark ? ROLES.indexOf(mark.role) + 1 : 0);
 const roleOf = ({silencedBy, cause}) => (silencedBy ? 'silenced' : cause === null ? 'cause' : 'affected');
 
 /** By severity, and a crash before other faults. @param {Finding} finding */
-const weightOf = finding => 2 * severityOf(finding) + Number(finding.kind === 'kill');
+export const weightOf = finding => 2 * severityOf(finding) + Number(finding.kind === 'kill');
 
 /** The services and dependencies that a finding names, without their mesh. @param {Finding} finding */
 export const servicesOf = ({about}) =>

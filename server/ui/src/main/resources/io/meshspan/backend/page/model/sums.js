@@ -124,6 +124,20 @@ export const last = items => items[items.length - 1];
 /** @template {{name: string, kind: string}} T @param {T[]} items @param {string} name @param {string} [kind] */
 export const named = (items, name, kind) => items.filter(item => item.name === name && (!kind || item.kind === kind));
 
+/**
+ * Divides the cells that lack an outcome, so that a cell's spans have all failed or none has. Values stay with the latter.
+ * @param {Cell[]} cells @param {string} outcome an attribute @returns {Cell[]}
+ */
+export const splitByStatus = (cells, outcome) =>
+  cells.flatMap(cell =>
+    outcome in cell.by || [0, cell.count].includes(cell.errors)
+      ? cell
+      : [
+          {...cell, count: cell.count - cell.errors, errors: 0},
+          {...cell, count: cell.errors, values: {}},
+        ],
+  );
+
 /** @param {Value | undefined} value */
 export const mean = value => value && value.sum / value.count;
 

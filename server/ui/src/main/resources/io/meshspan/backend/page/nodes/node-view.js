@@ -9,6 +9,7 @@ import {Loader} from '../parts/loader.js';
 import {logsLink} from '../parts/logs-link.js';
 import '../parts/mesh-chooser.js';
 import {badge} from '../parts/stats.js';
+import {warn} from '../parts/store-warnings.js';
 import '../parts/time-range.js';
 import {groupsOfService} from '../model/cluster-services.js';
 import {localName, nodePath, tracesOf} from '../model/meshes.js';
@@ -17,7 +18,7 @@ import {pathTo, readState, servicePath} from '../model/route.js';
 import {faultsOf, incidentsOf, joined} from '../model/service-findings.js';
 import {epochNanos, millis} from '../model/sums.js';
 import {isFixed, isLive, scope, timeProblems} from '../model/time-range.js';
-import {shortTime} from '../model/time.js';
+import {CUT, warningsOf} from '../model/warnings.js';
 import {groupLinks, partFailure} from '../services/parts.js';
 import {clustersWithin, storedScope} from '../services/requests.js';
 import {nodeFigures} from './node-figures.js';
@@ -109,6 +110,7 @@ class NodeView extends LitElement {
     const time = await storedScope(this.state, signal);
     /** @type {{node?: Node, suggestions: string[]}} */
     const answer = await api.within('node', {name: this.state.name}, scope(this.state, Date.now()), signal);
+    warn(answer.node?.readFromUnixNano ? [CUT] : warningsOf(answer.node, 'node'), signal);
     return {...answer, time};
   }
 
@@ -214,8 +216,8 @@ class NodeView extends LitElement {
       partitions: this.broker.value?.partitions,
       own: (this.findings.value ?? []).filter(each => isAbout(each, node, this.state.name)),
     })}
-    ${cuts(node)} ${troublePanels(node, true)} ${resourceCharts(node, frame)} ${troublePanels(node, false)}
-    ${detailPanels(node)} ${withoutAgent(node)}`;
+    ${troublePanels(node, true)} ${resourceCharts(node, frame)} ${troublePanels(node, false)} ${detailPanels(node)}
+    ${withoutAgent(node)}`;
   }
 
   /** @param {string[]} suggestions */
@@ -231,15 +233,6 @@ class NodeView extends LitElement {
     </page-state>`;
   }
 }
-
-/** @param {Node} node */
-const cuts = ({readFromUnixNano, partial}) =>
-  readFromUnixNano || partial
-    ? html`<p class="notice">
-        ${readFromUnixNano ? `Reports before ${shortTime(BigInt(readFromUnixNano))} were not read.` : ''}
-        ${partial ? 'Long lists are truncated.' : ''} Choose a shorter time range.
-      </p>`
-    : '';
 
 /** @param {Node} node */
 const withoutAgent = ({reportsEvidence, watched}) =>

@@ -7,11 +7,13 @@ import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import {verdictBadge} from '../parts/stats.js';
+import {warn} from '../parts/store-warnings.js';
 import '../parts/time-range.js';
 import '../traces/first-span.js';
 import {pathTo, readState} from '../model/route.js';
 import {isFixed, isLive, scope, stored, timeProblems} from '../model/time-range.js';
 import {clock} from '../model/time.js';
+import {CUT} from '../model/warnings.js';
 import {familyRows} from './family-rows.js';
 import {incidentPanel} from './incident-panel.js';
 import {overviewStyles} from './styles.js';
@@ -52,6 +54,7 @@ class OverviewView extends LitElement {
       }),
       rates: part(async (time, signal) => {
         const [answer, registry] = await Promise.all([api.within('rates', {}, time, signal), api.registry()]);
+        if (answer.readFromUnixNano) warn([CUT], signal);
         return {time, answer, registry};
       }),
       traces: part((time, signal) => api.search({grouped: 'true', limit: '20'}, time, signal)),

@@ -5,7 +5,7 @@ import {base} from './base.js';
 /** @typedef {import('../model/warnings.js').Warning} Warning */
 /** @typedef {{title: string, url: string | null} | null} Refusal without a URL, its link reloads the page */
 
-const TITLES = {partial: 'Incomplete data.', sampled: 'Estimates.'};
+const TITLES = {partial: 'Incomplete data.', sampled: 'Estimates.', cut: 'Too many spans.'};
 const CHANGED = 'meshspan-warnings';
 
 /** The warnings of each answer that the page shows. @type {Set<Warning[]>} */

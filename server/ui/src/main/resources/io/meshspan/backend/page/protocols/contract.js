@@ -1,9 +1,9 @@
 // @ts-check
 import {html} from 'lit';
-import {lanes} from '../charts/lanes.js';
-import {table, toned, when} from '../charts/tables.js';
-import {figure, groups, last, sum} from '../model/sums.js';
-import {culprits, keyFigures} from './key-figures.js';
+import {toned, when} from '../charts/tables.js';
+import {figure, groups, last, splitByStatus, sum} from '../model/sums.js';
+import {asLanes, asTable} from './drawings.js';
+import {culprits, keyFigures, violations} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -12,12 +12,14 @@ import {culprits, keyFigures} from './key-figures.js';
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
+const OUTCOME = 'contract.call.outcome';
+
 export const sources = {
-  calls: {name: ['contract.call'], by: ['contract.function', 'contract.call.outcome'], steps: 90},
+  calls: {name: ['contract.call'], by: ['contract.function', OUTCOME], steps: 90},
   // In one step, or thousands of contracts would be more sums than an answer has.
   gas: {
     name: ['contract.call'],
-    by: ['contract.address', 'contract.function', 'contract.call.outcome'],
+    by: ['contract.address', 'contract.function', OUTCOME],
     value: ['contract.gas.used'],
     steps: 1,
   },
@@ -38,7 +40,7 @@ const shortName = signature => `${String(signature ?? 'fallback').replace(/\(.*/
 
 /** @param {Cell} cell */
 const outcomeOf = cell =>
-  cell.by['contract.call.outcome'] ?? (cell.errors === 0 ? 'success' : cell.kind === 'CLIENT' ? 'failed' : 'reverted');
+  cell.by[OUTCOME] ?? (cell.errors === 0 ? 'success' : cell.kind === 'CLIENT' ? 'failed' : 'reverted');
 
 /** @param {Cell} cell */
 const isExecuted = cell => !['pending', 'rejected', 'failed'].includes(outcomeOf(cell));
@@ -68,74 +70,67 @@ const callerOf = ({kind, node, attributes}) => attributes['contract.caller'] ?? 
 
 /** @param {{calls: Cell[], gas: Cell[], failures: Span[]}} data @returns {Panel[]} */
 export const panels = ({calls, gas, failures}) => [
-  keyFigures('gas', [], () => figures(gas)),
+  keyFigures('gas', [], frame => [...violations(frame), ...figures(splitByStatus(gas, OUTCOME))]),
   {
     title: 'Failed calls',
     source: 'failures',
-    draw: (_, title) =>
-      table(
-        title,
-        ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Gas limit', 'Caller'],
-        [...groups(failures, callOf).values()].reverse().map(spans => {
-          const [span] = spans;
-          const outcome = String(span.attributes['contract.call.outcome']);
-          return [
-            when(span),
-            shortName(span.attributes['contract.function']),
-            toned(TONES[outcome], outcome.replaceAll('_', ' ')),
-            span.error || span.attributes['contract.error'],
-            figure(span.attributes['contract.gas.used']),
-            figure(span.attributes['contract.gas.limit']),
-            spans.map(callerOf).find(Boolean) ?? 'unknown',
-          ];
-        }),
-        undefined,
-        MOST_FAILURES,
-      ),
+    draw: asTable(
+      ['Time', 'Function', 'Outcome', 'Reason', '#Gas used', '#Gas limit', 'Caller'],
+      [...groups(failures, callOf).values()].reverse().map(spans => {
+        const [span] = spans;
+        const outcome = String(span.attributes[OUTCOME]);
+        return [
+          when(span),
+          shortName(span.attributes['contract.function']),
+          toned(TONES[outcome], outcome.replaceAll('_', ' ')),
+          span.error || span.attributes['contract.error'],
+          figure(span.attributes['contract.gas.used']),
+          figure(span.attributes['contract.gas.limit']),
+          spans.map(callerOf).find(Boolean) ?? 'unknown',
+        ];
+      }),
+      undefined,
+      MOST_FAILURES,
+    ),
   },
   {
     title: gas.every(cell => cell.kind === 'CLIENT') ? 'Gas' : 'Gas, all nodes',
     source: 'gas',
-    draw: (_, title) =>
-      table(
-        title,
-        ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Max gas', '#Total gas'],
-        [
-          ...groups(
-            gas.filter(isExecuted),
-            cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`,
-          ).values(),
-        ]
-          .sort((a, b) => gasOf(b) - gasOf(a))
-          .map(cells => {
-            const used = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
-            const {by, href} = last(cells);
-            return [
-              html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
-              html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
-              figure(sum(cells, cell => cell.count)),
-              figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
-              figure(sum(used, each => each.sum) / sum(used, each => each.count)),
-              figure(Math.max(...used.map(each => each.max))),
-              figure(gasOf(cells)),
-            ];
-          }),
-      ),
+    draw: asTable(
+      ['Function', 'Contract', '#Executions', '#Failed', '#Mean gas', '#Max gas', '#Total gas'],
+      [
+        ...groups(
+          splitByStatus(gas, OUTCOME).filter(isExecuted),
+          cell => `${cell.by['contract.address']} ${cell.by['contract.function']}`,
+        ).values(),
+      ]
+        .sort((a, b) => gasOf(b) - gasOf(a))
+        .map(cells => {
+          const used = cells.flatMap(cell => cell.values['contract.gas.used'] ?? []);
+          const {by, href} = last(cells);
+          return [
+            html`<a href=${href}>${shortName(by['contract.function'])}</a>`,
+            html`<code>${by['contract.address']?.slice(0, 10)}</code>`,
+            figure(sum(cells, cell => cell.count)),
+            figure(sum(cells, cell => (outcomeOf(cell) === 'success' ? 0 : cell.count))),
+            figure(sum(used, each => each.sum) / sum(used, each => each.count)),
+            figure(Math.max(...used.map(each => each.max))),
+            figure(gasOf(cells)),
+          ];
+        }),
+    ),
   },
   {
     title: 'Calls by function',
     shows: ['revert', 'out-of-gas'],
     source: 'calls',
-    draw: (frame, title) =>
-      lanes(
-        title,
-        calls.map(cell => ({
-          ...cell,
-          lane: shortName(cell.by['contract.function']),
-          tone: TONES[outcomeOf(cell)] ?? 'usual',
-          state: outcomeOf(cell).replaceAll('_', ' '),
-        })),
-        frame,
-      ),
+    draw: asLanes(
+      calls.map(cell => ({
+        ...cell,
+        lane: shortName(cell.by['contract.function']),
+        tone: TONES[outcomeOf(cell)] ?? 'usual',
+        state: outcomeOf(cell).replaceAll('_', ' '),
+      })),
+    ),
   },
 ];

@@ -1,7 +1,6 @@
 // @ts-check
 import {curves} from '../charts/curves.js';
 import {narrowed, timeOfDay} from '../charts/frame.js';
-import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
 import {overdue, updatesOf} from '../model/convergence.js';
 import {incidentPath} from '../model/incidents.js';
@@ -9,6 +8,7 @@ import {isOpenAt} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {counted, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asLanes, asTable} from './drawings.js';
 import {culprits, endOf, keyFigures, listed} from './key-figures.js';
 
 /**
@@ -18,11 +18,16 @@ import {culprits, endOf, keyFigures, listed} from './key-figures.js';
  * @typedef {import('./panel-page.js').Panel} Panel
  */
 
-const UPDATES = {q: '{ name = "crdt.broadcast" || name = "crdt.merge" }', limit: 600};
-
 export const sources = {
-  spans: UPDATES,
-  recent: {...UPDATES, lookbackMillis: 900_000},
+  chosen: {q: '{ name = "crdt.broadcast" }', limit: 600},
+  recent: {q: '{ name = "crdt.broadcast" || name = "crdt.merge" }', limit: 600, lookbackMillis: 900_000, filter: ''},
+  replicas: {
+    name: ['crdt.broadcast', 'crdt.merge'],
+    by: ['crdt.key', 'crdt.type'],
+    steps: 1,
+    lookback: '15m',
+    filter: '',
+  },
   statuses: {name: ['crdt.status'], steps: 1, lookback: '15m'},
   merges: {name: ['crdt.merge'], by: ['crdt.merge.conflict']},
 };
@@ -39,22 +44,21 @@ const keyOf = ({about}) => about.find(({type}) => type === 'group')?.names[0] ??
 /** @param {Update} update */
 const hrefOf = ({origin}) => pathTo(`/trace/${origin.trace}`, {view: 'nodes'});
 
-/** @param {{spans: Span[], recent: Span[], statuses: Cell[], merges: Cell[]}} data @returns {Panel[]} */
-export function panels({spans, recent, statuses, merges}) {
-  const updates = updatesOf(spans);
+/** @param {Record<'chosen' | 'recent', Span[]> & Record<'replicas' | 'statuses' | 'merges', Cell[]>} data @returns {Panel[]} */
+export function panels({chosen, recent, replicas, statuses, merges}) {
+  const all = updatesOf(recent, replicas);
+  const shown = new Set(chosen.map(span => span.href));
+  const updates = all.filter(({origin}) => shown.has(origin.href));
   const complete = updates.filter(({reached, missing}) => reached.length > 0 && missing.length === 0);
   const delays = complete.map(({reached}) => last(reached).delay).sort((a, b) => a - b);
-  const active = new Set(recent.map(span => span.node));
-  const quiet = merges.flatMap(cell => (active.has(cell.node) ? [] : cell.node));
-  const lagIn = (/** @type {import('../charts/frame.js').Frame} */ frame) => overdue(updatesOf(recent), endOf(frame));
   return [
-    keyFigures('recent', statuses, frame => {
-      const {gaps, stuck} = lagIn(frame);
+    keyFigures(['recent', 'replicas'], statuses, frame => {
+      const {gaps, stuck} = overdue(all, endOf(frame));
       const keys = disputesIn(frame)
         .filter(each => isOpenAt(each, endOf(frame)))
         .map(keyOf);
       return [
-        recent.some(span => span.name === 'crdt.broadcast') &&
+        all.length > 0 &&
           culprits(
             'Replicas behind',
             gaps.map(gap => gap.node),
@@ -67,7 +71,6 @@ export function panels({spans, recent, statuses, merges}) {
             stuck.map(update => update.origin.node),
             'warn',
           ),
-        quiet.length > 0 && culprits('No recent merge', quiet, 'warn'),
         statuses.length + keys.length > 0 && {
           ...culprits('Keys with different states', keys, 'warn'),
           value: listed(keys) || 'no incident',
@@ -84,7 +87,7 @@ export function panels({spans, recent, statuses, merges}) {
       source: 'recent',
       isSummary: true,
       draw(frame, title) {
-        const {gaps} = lagIn(frame);
+        const {gaps} = overdue(all, endOf(frame));
         return table(
           title,
           ['Replica', 'Since', 'Missing updates', 'From', 'Keys'],
@@ -117,7 +120,7 @@ export function panels({spans, recent, statuses, merges}) {
     },
     {
       title: 'Time until all replicas have an update',
-      source: 'spans',
+      source: 'recent',
       draw: (frame, title) =>
         curves(
           title,
@@ -133,40 +136,35 @@ export function panels({spans, recent, statuses, merges}) {
     },
     {
       title: 'Update propagation',
-      source: 'spans',
-      draw: (_, title) =>
-        table(
-          title,
-          ['Time', 'Key', 'Origin', 'Merged on (delay)', 'Not yet on'],
-          updates
-            .toReversed()
-            .map(update => [
-              when({at: update.origin.at, href: hrefOf(update)}),
-              update.key,
-              nodeLink(update.origin),
-              update.reached.map(each => `${each.node} (${duration(each.delay)})`).join(', '),
-              listed(update.missing),
-            ]),
-        ),
+      source: 'recent',
+      draw: asTable(
+        ['Time', 'Key', 'Origin', 'Merged on (delay)', 'Not yet on'],
+        updates
+          .toReversed()
+          .map(update => [
+            when({at: update.origin.at, href: hrefOf(update)}),
+            update.key,
+            nodeLink(update.origin),
+            update.reached.map(each => `${each.node} (${duration(each.delay)})`).join(', '),
+            listed(update.missing),
+          ]),
+      ),
     },
     {
       title: 'Merges',
       source: 'merges',
-      draw: (frame, title) =>
-        lanes(
-          title,
-          merges.map(cell => {
-            const hasConflict = cell.by['crdt.merge.conflict'] === 'true';
-            return {
-              ...cell,
-              lane: cell.node,
-              tone: hasConflict ? 'strong' : 'usual',
-              state: hasConflict ? 'concurrent changes' : 'merged',
-              detail: counted(cell.count, 'merge'),
-            };
-          }),
-          frame,
-        ),
+      draw: asLanes(
+        merges.map(cell => {
+          const hasConflict = cell.by['crdt.merge.conflict'] === 'true';
+          return {
+            ...cell,
+            lane: cell.node,
+            tone: hasConflict ? 'strong' : 'usual',
+            state: hasConflict ? 'concurrent changes' : 'merged',
+            detail: counted(cell.count, 'merge'),
+          };
+        }),
+      ),
     },
   ];
 }

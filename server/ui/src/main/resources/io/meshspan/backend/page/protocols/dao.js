@@ -1,9 +1,9 @@
 // @ts-check
 import {html} from 'lit';
-import {lanes} from '../charts/lanes.js';
-import {table, toned, when} from '../charts/tables.js';
+import {toned, when} from '../charts/tables.js';
 import {figure, groups} from '../model/sums.js';
-import {culprits, keyFigures, listed} from './key-figures.js';
+import {asLanes, asTable} from './drawings.js';
+import {culprits, keyFigures, listed, violations} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Span} Span
@@ -33,22 +33,19 @@ const nameOf = (id, dao) =>
 
 /** @param {{proposals: import('../model/sums.js').State[], spans: Span[]}} data @returns {Panel[]} */
 export function panels({proposals, spans}) {
-  const hasSeveral =
-    groups(
-      proposals.flatMap(each => each.dao ?? []),
-      String,
-    ).size > 1;
+  const hasSeveral = new Set(proposals.flatMap(each => each.dao ?? [])).size > 1;
   const labelOf = (/** @type {Record<string, any>} */ {id, dao}) => nameOf(id, hasSeveral ? dao : undefined);
   const steps = groups(spans, ({attributes}) =>
     labelOf({id: String(attributes['dao.proposal.id'] ?? ''), dao: attributes['dao.id']}),
   );
   return [
-    keyFigures('proposals', [], () => {
+    keyFigures('proposals', [], frame => {
       const having = (/** @type {string} */ text) =>
         proposals.flatMap(each => (each.outcome === text ? labelOf(each) : []));
       return proposals.length === 0
         ? []
         : [
+            ...violations(frame),
             {label: 'Open', value: listed(having('open')) || 'none'},
             {label: 'Executed', value: `${having('executed').length} of ${proposals.length}`},
             culprits('Missed the quorum', having('no quorum'), 'warn'),
@@ -60,39 +57,34 @@ export function panels({proposals, spans}) {
       source: 'proposals',
       shows: ['conflicting-execution'],
       isSummary: true,
-      draw: (_, title) =>
-        table(
-          title,
-          ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome', 'Voting nodes'],
-          proposals.map(each => [
-            when(each),
-            html`<code>${labelOf(each)}</code>`,
-            each.change,
-            ...['for', 'against', 'abstain'].map(choice => weightText(each.weights[choice] ?? 0)),
-            each.needed === undefined
-              ? `${weightText(each.received)} cast`
-              : html`<meter aria-label="Quorum" max=${each.needed} value=${each.received}></meter> ${figure(
-                    each.received,
-                  )}
-                  cast, ${figure(each.needed)} needed`,
-            toned(TONES[each.outcome] ?? 'usual', each.outcome),
-            Object.entries(each.voters).map(([choice, nodes]) => html`<div>${choice}: ${listed(nodes)}</div>`),
-          ]),
-        ),
+      draw: asTable(
+        ['Time', 'Proposal', 'Change', '#For', '#Against', '#Abstain', 'Quorum', 'Outcome', 'Voting nodes'],
+        proposals.map(each => [
+          when(each),
+          html`<code>${labelOf(each)}</code>`,
+          each.change,
+          ...['for', 'against', 'abstain'].map(choice => weightText(each.weights[choice] ?? 0)),
+          each.needed === undefined
+            ? `${weightText(each.received)} cast`
+            : html`<meter aria-label="Quorum" max=${each.needed} value=${each.received}></meter> ${figure(
+                  each.received,
+                )}
+                cast, ${figure(each.needed)} needed`,
+          toned(TONES[each.outcome] ?? 'usual', each.outcome),
+          Object.entries(each.voters).map(([choice, nodes]) => html`<div>${choice}: ${listed(nodes)}</div>`),
+        ]),
+      ),
     },
     {
       title: 'Proposals',
       source: 'spans',
-      draw: (frame, title) =>
-        lanes(
-          title,
-          [...steps]
-            .reverse()
-            .slice(0, MOST_PROPOSALS)
-            .flatMap(([name, own]) => own.flatMap(span => stepOf(name, span))),
-          frame,
-          {keepsOrder: true},
-        ),
+      draw: asLanes(
+        [...steps]
+          .reverse()
+          .slice(0, MOST_PROPOSALS)
+          .flatMap(([name, own]) => own.flatMap(span => stepOf(name, span))),
+        {keepsOrder: true},
+      ),
     },
   ];
 }
@@ -100,16 +92,10 @@ export function panels({proposals, spans}) {
 /** @param {string} lane @param {Span} span @returns {Item[]} */
 function stepOf(lane, {name, node, at, href, error, attributes}) {
   const item = {lane, from: at, href};
-  if (name === 'dao.proposal_create')
-    return [
-      {
-        ...item,
-        tone: 'strong',
-        state: 'created',
-        detail: `By ${node}`,
-        caption: String(attributes['dao.proposal.type'] ?? 'created').replace(/^unknown$/, 'created'),
-      },
-    ];
+  if (name === 'dao.proposal_create') {
+    const caption = String(attributes['dao.proposal.type'] ?? 'created').replace(/^unknown$/, 'created');
+    return [{...item, tone: 'strong', state: 'created', detail: `By ${node}`, caption}];
+  }
   if (name === 'dao.vote_cast') {
     const weight = Number(attributes['dao.vote.weight'] ?? attributes['dao.vote.raw_weight'] ?? 1);
     return [
@@ -124,14 +110,8 @@ function stepOf(lane, {name, node, at, href, error, attributes}) {
   const outcome = attributes['dao.proposal.outcome'];
   if (outcome === 'executed') return [{...item, tone: 'strong', state: 'executed', caption: outcome}];
   if (String(attributes['dao.quorum.reached']) === 'false') {
-    return [
-      {
-        ...item,
-        tone: 'failure',
-        state: 'no quorum',
-        detail: `${figure(attributes['dao.votes.received'])} of ${figure(attributes['dao.votes.needed'])} votes`,
-      },
-    ];
+    const detail = `${figure(attributes['dao.votes.received'])} of ${figure(attributes['dao.votes.needed'])} votes`;
+    return [{...item, tone: 'failure', state: 'no quorum', detail}];
   }
   return outcome ? [{...item, tone: 'warning', state: outcome, caption: outcome}] : [];
 }

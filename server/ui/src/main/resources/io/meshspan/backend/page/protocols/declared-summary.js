@@ -6,7 +6,7 @@ import {cellsOf, combined, isState, labelOf} from '../model/declared-charts.js';
 import {unitText} from '../model/registry.js';
 import {byName, byteSize, figure, groups, last, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
-import {keyFigures} from './key-figures.js';
+import {keyFigures, violations} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -44,18 +44,14 @@ export function summaryPanels(entries, data, registry) {
   const cellsIn = (/** @type {Entry} */ entry) => cellsOf(entry, data[entry.source]);
   const tables = [...groups(entries, each => each.table ?? '')].filter(([title]) => title);
   return [
-    ...figures.slice(0, 1).map(() =>
-      keyFigures(
-        figures.map(each => each.source),
-        [],
-        frame =>
-          figures.map(each => {
-            const {text, change} = summaryOf(each, cellsIn(each), frame, registry);
-            const note = cellsIn(each).length > 0 ? change : `no ${each.span} spans`;
-            return figures.some(one => cellsIn(one).length > 0) && {label: each.title, value: text, note};
-          }),
-      ),
-    ),
+    keyFigures(figures.length > 0 ? figures.map(each => each.source) : 'all', [], frame => [
+      ...violations(frame),
+      ...figures.map(each => {
+        const {text, change} = summaryOf(each, cellsIn(each), frame, registry);
+        const note = cellsIn(each).length > 0 ? change : `no ${each.span} spans`;
+        return figures.some(one => cellsIn(one).length > 0) && {label: each.title, value: text, note};
+      }),
+    ]),
     ...tables.map(
       ([title, columns]) =>
         /** @type {import('./panel-page.js').Panel} */ ({

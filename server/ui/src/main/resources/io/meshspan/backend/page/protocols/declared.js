@@ -5,6 +5,7 @@ import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {table, toned} from '../charts/tables.js';
 import {MOST_ATTRIBUTES, chartsOf, isState, outcomeOf, pointsOf, sourcesOf} from '../model/declared-charts.js';
+import {outvotedIn} from '../model/protocols.js';
 import {pathTo} from '../model/route.js';
 import {counted, figure, groups, named, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
@@ -38,7 +39,8 @@ export function declaredView(family, registry) {
       {
         title: 'Outcomes by node',
         source: 'all',
-        draw: (frame, title) => lanes(title, laneItems(data.all, outcome), frame),
+        draw: (frame, title) =>
+          lanes(title, laneItems(data.all, outcome), {...frame, findings: frame.findings.map(onOutvoted)}),
       },
       {
         title: 'Operations',
@@ -59,6 +61,9 @@ export function declaredView(family, registry) {
     ],
   };
 }
+
+/** @param {import('../model/incidents.js').Finding} finding */
+const onOutvoted = finding => ({...finding, subjects: [...finding.subjects, ...outvotedIn(finding)]});
 
 /** @param {Cell[]} cells */
 const spanCount = cells => sum(cells, cell => cell.count);

@@ -1,8 +1,8 @@
 // @ts-check
-import {curves} from '../charts/curves.js';
 import {grid} from '../charts/tables.js';
 import {byName, figure, groups, last, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asCurves} from './drawings.js';
 import {culprits, keyFigures} from './key-figures.js';
 
 /**
@@ -70,19 +70,16 @@ export function panels({results, rounds, sums}) {
       title: 'Training time',
       shows: ['straggler'],
       source: 'sums',
-      draw: (frame, title) =>
-        curves(
-          title,
-          named(sums, 'fl.local_training').map(cell => ({...cell, series: cell.node, value: cell.max})),
-          frame,
-          {format: duration},
-        ),
+      draw: asCurves(
+        named(sums, 'fl.local_training').map(cell => ({...cell, series: cell.node, value: cell.max})),
+        {format: duration},
+      ),
     },
-    {title: 'Model loss', source: 'sums', draw: (frame, title) => curves(title, ofModel('fl.loss'), frame)},
+    {title: 'Model loss', source: 'sums', draw: asCurves(ofModel('fl.loss'))},
     {
       title: 'Model accuracy',
       source: 'sums',
-      draw: (frame, title) => curves(title, ofModel('fl.accuracy'), frame),
+      draw: asCurves(ofModel('fl.accuracy')),
     },
   ];
 }

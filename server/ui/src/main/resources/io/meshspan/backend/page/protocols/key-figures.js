@@ -2,6 +2,7 @@
 // The row of figures with which the view of a family answers its first question.
 import {html} from 'lit';
 import {timeOfDay} from '../charts/frame.js';
+import {isOpenAt, outvotedIn} from '../model/protocols.js';
 import {byName, groups, last} from '../model/sums.js';
 import {stats} from '../parts/stats.js';
 
@@ -58,3 +59,9 @@ export function listed(names) {
  */
 export const culprits = (label, names, tone, note) =>
   names.length > 0 ? {label, value: listed(names), tone, note} : {label, value: 'none'};
+
+/** A figure for each invariant that is violated at the end. @param {import('../charts/frame.js').Frame} frame */
+export const violations = frame =>
+  frame.findings
+    .filter(finding => isOpenAt(finding, endOf(frame)) && outvotedIn(finding).length > 0)
+    .map(finding => culprits(finding.title, outvotedIn(finding), 'bad', 'not in the majority'));

@@ -1,11 +1,10 @@
 // @ts-check
 // The panels of the ledger's view about clients, which send transactions and wait for their receipts.
 import {html} from 'lit';
-import {curves} from '../charts/curves.js';
-import {lanes} from '../charts/lanes.js';
-import {nodeLink, table, toned, when} from '../charts/tables.js';
+import {nodeLink, toned, when} from '../charts/tables.js';
 import {counted, figure, groups, last, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asCurves, asLanes, asTable} from './drawings.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -63,57 +62,49 @@ export const panels = ({requests, transactions}) => [
   {
     title: 'Transactions without a receipt',
     source: 'transactions',
-    draw: (_, title) =>
-      table(
-        title,
-        ['Last seen', 'Client', 'Transaction', '#Nonce', '#Fee', '#Waited', 'Outcome', 'Reason'],
-        [...groups(transactions, span => String(span.attributes['ledger.transaction.id'] ?? span.href)).values()]
-          .filter(spans => !spans.some(span => isInBlock(span.attributes[OUTCOME])))
-          .reverse()
-          .map(spans => row(last(spans))),
-      ),
+    draw: asTable(
+      ['Last seen', 'Client', 'Transaction', '#Nonce', '#Fee', '#Waited', 'Outcome', 'Reason'],
+      [...groups(transactions, span => String(span.attributes['ledger.transaction.id'] ?? span.href)).values()]
+        .filter(spans => !spans.some(span => isInBlock(span.attributes[OUTCOME])))
+        .reverse()
+        .map(spans => row(last(spans))),
+    ),
   },
   {
     title: 'Receipt wait, max',
     shows: ['nonce-gap', 'low-fee', 'stuck-transaction'],
     source: 'requests',
-    draw: (frame, title) =>
-      curves(
-        title,
-        [
-          ...groups(
-            named(requests, POLL).filter(cell => cell.by[OUTCOME] !== 'replaced'),
-            cell => `${cell.from} ${cell.node}`,
-          ).values(),
-        ].map(cells => ({
-          ...last(cells),
-          series: last(cells).node,
-          value: Math.max(...cells.map(cell => cell.values[AGE]?.max ?? -Infinity)) * 1e9,
-        })),
-        frame,
-        {format: duration},
-      ),
+    draw: asCurves(
+      [
+        ...groups(
+          named(requests, POLL).filter(cell => cell.by[OUTCOME] !== 'replaced'),
+          cell => `${cell.from} ${cell.node}`,
+        ).values(),
+      ].map(cells => ({
+        ...last(cells),
+        series: last(cells).node,
+        value: Math.max(...cells.map(cell => cell.values[AGE]?.max ?? -Infinity)) * 1e9,
+      })),
+      {format: duration},
+    ),
   },
   {
     title: 'Client transactions',
     shows: ['nonce-race', 'no-funds'],
     source: 'requests',
-    draw: (frame, title) =>
-      lanes(
-        title,
-        requests
-          .filter(cell => cell.name === SUBMIT || isInBlock(cell.by[OUTCOME]))
-          .map(cell => {
-            const outcome = cell.by[OUTCOME] ?? (cell.errors > 0 ? 'failed' : 'pending');
-            return {
-              ...cell,
-              lane: `${cell.node}: ${cell.name === SUBMIT ? 'sent' : 'receipts'}`,
-              tone: TONES[outcome] ?? 'usual',
-              state: outcome === 'pending' ? 'accepted' : outcome,
-              detail: counted(cell.count, 'transaction'),
-            };
-          }),
-        frame,
-      ),
+    draw: asLanes(
+      requests
+        .filter(cell => cell.name === SUBMIT || isInBlock(cell.by[OUTCOME]))
+        .map(cell => {
+          const outcome = cell.by[OUTCOME] ?? (cell.errors > 0 ? 'failed' : 'pending');
+          return {
+            ...cell,
+            lane: `${cell.node}: ${cell.name === SUBMIT ? 'sent' : 'receipts'}`,
+            tone: TONES[outcome] ?? 'usual',
+            state: outcome === 'pending' ? 'accepted' : outcome,
+            detail: counted(cell.count, 'transaction'),
+          };
+        }),
+    ),
   },
 ];

@@ -1,10 +1,9 @@
 // @ts-check
 import {html} from 'lit';
-import {curves} from '../charts/curves.js';
-import {lanes} from '../charts/lanes.js';
-import {nodeLink, table, toned, when} from '../charts/tables.js';
+import {nodeLink, toned, when} from '../charts/tables.js';
 import {byName, counted, figure, named} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asCurves, asLanes, asTable} from './drawings.js';
 import {culprits, keyFigures, listed} from './key-figures.js';
 import * as clients from './ledger-clients.js';
 
@@ -53,7 +52,7 @@ const invalidProof = ({node, at, href, maker}) => ({
   from: at,
   href,
   tone: maker ? 'failure' : 'warning',
-  state: maker ? 'made an invalid proof' : 'found an invalid proof',
+  state: maker ? 'made an invalid proof' : 'invalid, maker unknown',
 });
 
 /** @param {Record<'blocks' | 'heights' | 'work', Cell[]> & Record<'tips' | 'invalid', State[]> & {syncs: Span[]} & clients.Data} data @returns {Panel[]} */
@@ -90,115 +89,97 @@ export function panels({blocks, heights, tips, invalid, work, syncs, ...ofClient
       source: 'tips',
       shows: ['ledger-fork'],
       isSummary: true,
-      draw: (_, title) =>
-        table(
-          title,
-          ['Node', 'Time', '#Height', '#Blocks behind', 'Hash', 'Differs from'],
-          tips
-            .toSorted(
-              (a, b) => Number(b.outvoted) - Number(a.outvoted) || b.behind - a.behind || byName(a.node, b.node),
-            )
-            .map(tip => [
-              nodeLink(tip),
-              when(tip),
-              figure(tip.height),
-              toned(tip.behind > 0 ? 'warning' : 'usual', figure(tip.behind)),
-              html`<code title=${tip.hash}>${tip.hash.slice(0, 12)}</code>`,
-              tip.rivals.length > 0
-                ? toned(!tip.outvoted ? 'usual' : isFinal ? 'failure' : 'warning', listed(tip.rivals))
-                : '',
-            ]),
-        ),
+      draw: asTable(
+        ['Node', 'Time', '#Height', '#Blocks behind', 'Hash', 'Differs from'],
+        tips
+          .toSorted((a, b) => Number(b.outvoted) - Number(a.outvoted) || b.behind - a.behind || byName(a.node, b.node))
+          .map(tip => [
+            nodeLink(tip),
+            when(tip),
+            figure(tip.height),
+            toned(tip.behind > 0 ? 'warning' : 'usual', figure(tip.behind)),
+            html`<code title=${tip.hash}>${tip.hash.slice(0, 12)}</code>`,
+            tip.rivals.length > 0
+              ? toned(!tip.outvoted ? 'usual' : isFinal ? 'failure' : 'warning', listed(tip.rivals))
+              : '',
+          ]),
+      ),
     },
     ...clients.panels(ofClients),
     {
       title: 'Block height',
       source: 'blocks',
       shows: ['stalled-chain'],
-      draw: (frame, title) =>
-        curves(
-          title,
-          (heights.length > 0 ? heights : blocks).map(cell => ({...cell, series: cell.node, value: heightOf(cell)})),
-          frame,
-          {fitsRange: true},
-        ),
+      draw: asCurves(
+        (heights.length > 0 ? heights : blocks).map(cell => ({...cell, series: cell.node, value: heightOf(cell)})),
+        {fitsRange: true},
+      ),
     },
     {
       title: 'Transactions per block',
       source: 'blocks',
-      draw: (frame, title) =>
-        curves(
-          title,
-          strip.map(cell => ({
-            ...cell,
-            series: 'Transactions',
-            value: cell.values['ledger.block.transactions']?.last,
-            detail: `Block ${heightOf(cell)}, ${figure(cell.values['ledger.block.size']?.last)} bytes`,
-          })),
-          frame,
-          {asColumns: true},
-        ),
+      draw: asCurves(
+        strip.map(cell => ({
+          ...cell,
+          series: 'Transactions',
+          value: cell.values['ledger.block.transactions']?.last,
+          detail: `Block ${heightOf(cell)}, ${figure(cell.values['ledger.block.size']?.last)} bytes`,
+        })),
+        {asColumns: true},
+      ),
     },
     {
       title: 'Block time',
       source: 'blocks',
-      draw: (frame, title) =>
-        curves(
-          title,
-          strip.slice(1).map((cell, index) => ({
-            ...cell,
-            series: 'Interval',
-            value: ((cell.at - strip[index].at) * 1e6) / (heightOf(cell) - heightOf(strip[index])),
-            detail: `Block ${heightOf(cell)}`,
-          })),
-          frame,
-          {format: duration},
-        ),
+      draw: asCurves(
+        strip.slice(1).map((cell, index) => ({
+          ...cell,
+          series: 'Interval',
+          value: ((cell.at - strip[index].at) * 1e6) / (heightOf(cell) - heightOf(strip[index])),
+          detail: `Block ${heightOf(cell)}`,
+        })),
+        {format: duration},
+      ),
     },
     {
       title: 'Transactions',
       source: 'work',
-      draw: (frame, title) =>
-        lanes(
-          title,
-          named(work, 'ledger.transaction_commit').map(cell => {
-            const state = cell.by['ledger.transaction.outcome'] ?? 'committed';
-            return {
-              ...cell,
-              lane: cell.node,
-              tone: TONES[state] ?? 'usual',
-              state,
-              detail: counted(cell.count, 'transaction'),
-            };
-          }),
-          frame,
-        ),
+      draw: asLanes(
+        named(work, 'ledger.transaction_commit').map(cell => {
+          const state = cell.by['ledger.transaction.outcome'] ?? 'committed';
+          return {
+            ...cell,
+            lane: cell.node,
+            tone: TONES[state] ?? 'usual',
+            state,
+            detail: counted(cell.count, 'transaction'),
+          };
+        }),
+      ),
     },
     {
       title: 'Merkle proofs',
       shows: ['invalid-proof'],
       source: 'work',
-      draw: (frame, title) => lanes(title, [...proofs.map(proofStep), ...invalid.map(invalidProof)], frame),
+      draw: asLanes([...proofs.map(proofStep), ...invalid.map(invalidProof)]),
     },
     {
       title: 'Block sync',
       source: 'syncs',
-      draw: (_, title) =>
-        table(
-          title,
-          ['Time', 'Node', 'Peer', 'Heights', '#Blocks', '#Duration', 'Error'],
-          syncs
-            .toReversed()
-            .map(span => [
-              when(span),
-              nodeLink(span),
-              span.attributes['ledger.sync.peer'],
-              `${figure(span.attributes['ledger.sync.from_height'])} to ${figure(span.attributes['ledger.sync.to_height'])}`,
-              figure(span.attributes['ledger.sync.blocks']),
-              duration(span.nanos),
-              span.error && toned('failure', span.error),
-            ]),
-        ),
+      draw: asTable(
+        ['Time', 'Node', 'Peer', 'Heights', '#Blocks', '#Duration', 'Error'],
+        syncs
+          .toReversed()
+          .map(span => [
+            when(span),
+            nodeLink(span),
+            span.attributes['ledger.sync.peer'],
+            `${figure(span.attributes['ledger.sync.from_height'])} to ${figure(span.attributes['ledger.sync.to_height'])}`,
+            figure(span.attributes['ledger.sync.blocks']),
+            duration(span.nanos),
+            span.error && toned('failure', span.error),
+          ]),
+      ),
     },
   ];
 }

@@ -1,10 +1,9 @@
 // @ts-check
 import {html} from 'lit';
-import {curves} from '../charts/curves.js';
-import {lanes} from '../charts/lanes.js';
-import {nodeLink, table, toned, when} from '../charts/tables.js';
+import {nodeLink, toned, when} from '../charts/tables.js';
 import {counted, groups} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asCurves, asLanes, asTable} from './drawings.js';
 import {culprits, keyFigures} from './key-figures.js';
 import * as controllers from './reconciliations.js';
 
@@ -43,46 +42,38 @@ export const panels = ({periods, cycles, phases, ...ofControllers}) => [
     source: 'phases',
     shows: ['futile-action', 'flapping-action'],
     isSummary: true,
-    draw: (_, title) =>
-      table(
-        title,
-        ['Since', 'Node', 'Anomalies', 'Actions', 'Result'],
-        episodes(periods, phases),
-        '',
-        Math.max(MOST_EPISODES, periods.filter(isUnwell).length),
-      ),
+    draw: asTable(
+      ['Since', 'Node', 'Anomalies', 'Actions', 'Result'],
+      episodes(periods, phases),
+      '',
+      Math.max(MOST_EPISODES, periods.filter(isUnwell).length),
+    ),
   },
   {
     title: 'Cycles',
     source: 'cycles',
-    draw: (frame, title) =>
-      lanes(
-        title,
-        cycles.map(cell => ({
-          ...cell,
-          lane: cell.node,
-          tone: TONES[outcomeOf(cell)] ?? 'usual',
-          state: outcomeOf(cell),
-          detail: `Duration ${duration(cell.max)}`,
-        })),
-        frame,
-      ),
+    draw: asLanes(
+      cycles.map(cell => ({
+        ...cell,
+        lane: cell.node,
+        tone: TONES[outcomeOf(cell)] ?? 'usual',
+        state: outcomeOf(cell),
+        detail: `Duration ${duration(cell.max)}`,
+      })),
+    ),
   },
   {
     title: 'Time to recover',
     source: 'periods',
-    draw: (frame, title) => curves(title, healings(periods), frame, {format: duration, asColumns: true}),
+    draw: asCurves(healings(periods), {format: duration, asColumns: true}),
   },
   {
     title: 'Cycle duration',
     source: 'cycles',
-    draw: (frame, title) =>
-      curves(
-        title,
-        cycles.map(cell => ({...cell, series: cell.node, value: cell.max})),
-        frame,
-        {format: duration},
-      ),
+    draw: asCurves(
+      cycles.map(cell => ({...cell, series: cell.node, value: cell.max})),
+      {format: duration},
+    ),
   },
   ...controllers.panels(ofControllers),
 ];

@@ -2,10 +2,11 @@
 import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
 import {meshMap, withState} from '../charts/mesh-map.js';
-import {grid, nodeLink, table, toned, when} from '../charts/tables.js';
+import {grid, nodeLink, toned, when} from '../charts/tables.js';
 import {isOpenAt, linkName} from '../model/protocols.js';
 import {byName, counted, figure, groups, millis, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asLanes, asTable} from './drawings.js';
 import {culprits, keyFigures} from './key-figures.js';
 import {lastReports, leaderPanels, sideOf} from './leader-lanes.js';
 
@@ -94,16 +95,11 @@ export function panels({messages, changes, processes, routes, failures, statuses
     {
       title: 'Nodes',
       source: messages.length > 0 ? 'messages' : 'statuses',
-      draw: (frame, title) =>
-        lanes(
-          title,
-          [
-            ...(messages.length > 0 ? messages.map(activity) : statuses.map(running)),
-            ...processes.map(lifecycle),
-            ...pauses.map(pause),
-          ],
-          frame,
-        ),
+      draw: asLanes([
+        ...(messages.length > 0 ? messages.map(activity) : statuses.map(running)),
+        ...processes.map(lifecycle),
+        ...pauses.map(pause),
+      ]),
     },
     ...leaderPanels(
       {title: 'Coordinator and members', source: 'views', shows: ['split-brain']},
@@ -137,44 +133,40 @@ export function panels({messages, changes, processes, routes, failures, statuses
       title: 'Undelivered messages',
       shows: ['routing-loop'],
       source: 'failures',
-      draw: (_, title) =>
-        table(
-          title,
-          ['Time', 'Node', 'From', 'To', '#Hop', 'Error'],
-          failures
-            .toReversed()
-            .map(span => [
-              when(span),
-              nodeLink(span),
-              span.attributes['mesh.source.id'],
-              span.attributes['mesh.destination.id'],
-              figure(span.attributes['mesh.message.hop']),
-              toned('failure', span.error),
-            ]),
-        ),
+      draw: asTable(
+        ['Time', 'Node', 'From', 'To', '#Hop', 'Error'],
+        failures
+          .toReversed()
+          .map(span => [
+            when(span),
+            nodeLink(span),
+            span.attributes['mesh.source.id'],
+            span.attributes['mesh.destination.id'],
+            figure(span.attributes['mesh.message.hop']),
+            toned('failure', span.error),
+          ]),
+      ),
     },
     {
       title: 'Routes',
       source: 'routes',
-      draw: (_, title) =>
-        table(
-          title,
-          ['Time', 'From', 'To', 'Path', '#Cost'],
-          [...groups(routes.toReversed(), cell => `${cell.node} ${cell.by['mesh.destination.id']}`).values()].map(
-            ([cell]) => {
-              const path = cell.by['mesh.route.path'];
-              return [
-                when(cell),
-                nodeLink(cell),
-                cell.by['mesh.destination.id'],
-                path
-                  ? html`<a href=${pathWith({route: path})} title="Show on the map">${hopsOf(path).join(' → ')}</a>`
-                  : toned('warning', 'none'),
-                figure(cell.values['mesh.route.cost']?.last),
-              ];
-            },
-          ),
+      draw: asTable(
+        ['Time', 'From', 'To', 'Path', '#Cost'],
+        [...groups(routes.toReversed(), cell => `${cell.node} ${cell.by['mesh.destination.id']}`).values()].map(
+          ([cell]) => {
+            const path = cell.by['mesh.route.path'];
+            return [
+              when(cell),
+              nodeLink(cell),
+              cell.by['mesh.destination.id'],
+              path
+                ? html`<a href=${pathWith({route: path})} title="Show on the map">${hopsOf(path).join(' → ')}</a>`
+                : toned('warning', 'none'),
+              figure(cell.values['mesh.route.cost']?.last),
+            ];
+          },
         ),
+      ),
     },
   ];
 }

@@ -7,12 +7,14 @@ import {panels} from '../charts/styles.js';
 import {pathTo, readState} from '../model/route.js';
 import {epochNanos, millis} from '../model/sums.js';
 import {interval, isLive, stored, timeProblems} from '../model/time-range.js';
+import {CUT} from '../model/warnings.js';
 import {base, detail, go, value} from '../parts/base.js';
 import {incidentRows} from '../parts/incident-rows.js';
 import {invalidFilters} from '../parts/invalid-filters.js';
 import {Loader} from '../parts/loader.js';
 import '../parts/mesh-chooser.js';
 import {badge} from '../parts/stats.js';
+import {warn} from '../parts/store-warnings.js';
 import '../parts/time-range.js';
 import {arrange, content} from './page-content.js';
 import {pageStyles} from './page-styles.js';
@@ -110,6 +112,7 @@ class PanelPage extends LitElement {
         const status = await this.backendStatus();
         const scope = {...stored(interval(state, Date.now()), status), mesh: state.mesh};
         const [data, registry] = await Promise.all([page.parts[index].load(state, scope, signal), api.registry()]);
+        if (Object.values(data).some(each => !each.isList && each.readFrom > millis(scope.start))) warn([CUT], signal);
         const maxSilence = millis(status.maxSilenceNano);
         return {data, state, registry, from: millis(scope.start), to: millis(scope.end), maxSilence};
       },

@@ -1,11 +1,10 @@
 // @ts-check
 // The panels of the MAPE-K view for controllers, which run one loop for each resource.
 import {html} from 'lit';
-import {curves} from '../charts/curves.js';
-import {lanes} from '../charts/lanes.js';
-import {table, toned} from '../charts/tables.js';
+import {toned} from '../charts/tables.js';
 import {counted, figure, groups, last, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {asCurves, asLanes, asTable} from './drawings.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -55,46 +54,35 @@ export function panels({reconciliations, backlog}) {
       title: 'Reconciliations',
       source: 'reconciliations',
       shows: ['reconcile-loop', 'contested-resource', 'exhausted-retries', 'stuck-reconcile'],
-      draw: (frame, title) =>
-        lanes(
-          title,
-          states.map(each => ({...each, lane: resourceOf(each), shortLane: last(resourceOf(each).split(/[ /]/))})),
-          frame,
-        ),
+      draw: asLanes(
+        states.map(each => ({...each, lane: resourceOf(each), shortLane: last(resourceOf(each).split(/[ /]/))})),
+      ),
     },
     {
       title: 'Resources',
       source: 'reconciliations',
       isSummary: true,
-      draw: (_, title) =>
-        table(
-          title,
-          ['Resource', 'Controller', 'Latest state', '#Reconciliations', '#Failed', '#Longest'],
-          rows(states),
-          'Use the filter.',
-        ),
+      draw: asTable(
+        ['Resource', 'Controller', 'Latest state', '#Reconciliations', '#Failed', '#Longest'],
+        rows(states),
+        'Use the filter.',
+      ),
     },
     {
       title: 'Reconcile duration',
       source: 'reconciliations',
-      draw: (frame, title) =>
-        curves(
-          title,
-          highest(cell => cell.max),
-          frame,
-          {format: duration},
-        ),
+      draw: asCurves(
+        highest(cell => cell.max),
+        {format: duration},
+      ),
     },
     {
       title: 'Queue time',
       source: 'reconciliations',
-      draw: (frame, title) =>
-        curves(
-          title,
-          highest(cell => (cell.values[QUEUE_TIME]?.max ?? 0) * 1e9),
-          frame,
-          {format: duration},
-        ),
+      draw: asCurves(
+        highest(cell => (cell.values[QUEUE_TIME]?.max ?? 0) * 1e9),
+        {format: duration},
+      ),
     },
   ];
 }

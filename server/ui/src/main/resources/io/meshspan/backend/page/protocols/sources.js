@@ -5,14 +5,15 @@ import {localName} from '../model/meshes.js';
 import {epochNanos, millis, readSpans, readStates, readSums} from '../model/sums.js';
 
 /**
- * @typedef {{name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number, lookback?: string}
- *   | {q: string, limit: number, lookbackMillis?: number} | {service: string} | {state: string} | {family: string}} Source
- *   shortestStep: in milliseconds, for spans that come at intervals. A state ignores the filter, and so do spans with
- *   a lookback
+ * @typedef {({name: string[], by?: string[], value?: string[], steps?: number, shortestStep?: number, lookback?: string}
+ *   | {q: string, limit: number, lookbackMillis?: number} | {service: string} | {state: string} | {family: string})
+ *   & {filter?: string}} Source
+ *   shortestStep: in milliseconds, for spans that come at intervals. filter: replaces the reader's
  * @typedef {object} Loaded
  * @property {import('../model/meshes.js').Located[]} items cells, spans, or what a route has for each mesh. One without a
  *   mesh is about all
  * @property {number} readFrom the time before which there were too many spans to read
+ * @property {boolean} [isList] it asks for only the newest spans, so the page needs no warning
  * @typedef {(scope: api.Scope, signal: AbortSignal) => Promise<Record<string, Loaded>>} Load
  */
 
@@ -22,7 +23,7 @@ const STEPS = 120;
 export const loaderOf = (sources, filter) => async (scope, signal) => {
   const loading = Object.entries(sources).map(async ([name, source]) => [
     name,
-    await load({...source, filter}, scope, signal),
+    await load({filter, ...source}, scope, signal),
   ]);
   return Object.fromEntries(await Promise.all(loading));
 };
@@ -30,7 +31,7 @@ export const loaderOf = (sources, filter) => async (scope, signal) => {
 /** The items of an answer, and how complete they are. @param {Loaded['items']} items @param {any} answer */
 export const loadedFrom = (items, {readFromUnixNano}) => ({items, readFrom: millis(readFromUnixNano ?? '0')});
 
-/** @param {Source & {filter?: string}} source @param {api.Scope} scope @param {AbortSignal} signal */
+/** @param {Source} source @param {api.Scope} scope @param {AbortSignal} signal */
 async function load(source, scope, signal) {
   if ('service' in source) {
     const answer = await api.within('service', {name: source.service}, scope, signal).catch(error => {
@@ -52,14 +53,9 @@ async function load(source, scope, signal) {
   if ('q' in source) {
     const {q, limit, filter, lookbackMillis = 0} = source;
     const start = epochNanos(lookbackMillis) < scope.start ? scope.start - epochNanos(lookbackMillis) : 0n;
-    const answer = await api.within(
-      'spans',
-      {q, limit, filter: lookbackMillis ? '' : filter},
-      {...scope, start},
-      signal,
-    );
+    const answer = await api.within('spans', {q, limit, filter}, {...scope, start}, signal);
     const items = readSpans(answer);
-    return {items, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0};
+    return {items, isList: true, readFrom: answer.partial ? (items[0]?.at ?? millis(scope.end)) : 0};
   }
   const {shortestStep = 0, ...parameters} = source;
   const steps = Math.max(1, Math.min(STEPS, Math.floor(millis(scope.end - scope.start) / shortestStep) || 1));

@@ -1,8 +1,9 @@
 // @ts-check
 import {lanes} from '../charts/lanes.js';
 import {clipped, grid, nodeLink, table, toned, when} from '../charts/tables.js';
-import {byName, figure, groups, last, millis, sum} from '../model/sums.js';
+import {byName, figure, groups, last, millis, splitByStatus, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
+import {} from './drawings.js';
 import {culprits, endOf, keyFigures, latestBy} from './key-figures.js';
 
 /**
@@ -29,6 +30,9 @@ export const sources = {
 const outcomeOf = cell =>
   (cell.by['spiffe.handshake.outcome'] ?? (cell.errors > 0 ? 'failed' : 'accepted')).replaceAll('_', ' ');
 
+/** @param {Cell[]} cells @param {string} outcome */
+const countOf = (cells, outcome) => sum(cells, cell => (outcomeOf(cell) === outcome ? cell.count : 0));
+
 /** @param {import('../model/sums.js').State} identity @param {import('../charts/frame.js').Frame} frame */
 const nanosLeft = (identity, frame) => (millis(identity.expiryUnixNano) - endOf(frame)) * 1e6;
 
@@ -36,10 +40,10 @@ const nanosLeft = (identity, frame) => (millis(identity.expiryUnixNano) - endOf(
 const timeLeft = nanos => (nanos < 0 ? `${duration(-nanos)} ago` : `in ${duration(nanos)}`);
 
 /** @param {{handshakes: Cell[], certificates: Cell[], identities: import('../model/sums.js').State[]}} data @returns {Panel[]} */
-export function panels({handshakes, certificates, identities}) {
-  const owners = new Map(
-    [...certificates.map(cell => ({...cell, id: cell.by['spiffe.id']})), ...identities].map(({id, node}) => [id, node]),
-  );
+export function panels({handshakes: mixed, certificates, identities}) {
+  const handshakes = splitByStatus(mixed, 'spiffe.handshake.outcome');
+  const owners = new Map(identities.map(({id, node}) => [id, node]));
+  for (const {by, node} of certificates) if (!owners.has(by['spiffe.id'])) owners.set(by['spiffe.id'], node);
   const nodeOf = (/** @type {string | undefined} */ id) =>
     id ? (owners.get(id) ?? id.replace(/^spiffe:\/\/[^/]*\//, '')) : 'unknown';
   const [clientOf, serverOf] = ['client', 'server'].map(
@@ -123,17 +127,12 @@ export function panels({handshakes, certificates, identities}) {
             const cells = pairs.get(`${client} ${server}`);
             if (!cells) return undefined;
             const failed = cells.filter(cell => outcomeOf(cell) !== 'accepted');
-            const accepted = `${figure(sum(cells, cell => cell.count) - sum(failed, cell => cell.count))} accepted`;
+            const accepted = `${figure(countOf(cells, 'accepted'))} accepted`;
             const worst = failed.findLast(cell => cell.by['spiffe.handshake.outcome']) ?? failed.at(-1);
             return worst
               ? {
                   tone: last(cells) === last(failed) ? 'failure' : 'warning',
-                  text: `${figure(
-                    sum(
-                      failed.filter(cell => outcomeOf(cell) === outcomeOf(worst)),
-                      cell => cell.count,
-                    ),
-                  )} ${outcomeOf(worst)}`,
+                  text: `${figure(countOf(cells, outcomeOf(worst)))} ${outcomeOf(worst)}`,
                   detail: accepted,
                   href: worst.href,
                 }
