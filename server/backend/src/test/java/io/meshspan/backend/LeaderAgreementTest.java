@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.Recording;
 import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.vitals.Figure;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.Change;
 import io.meshspan.query.changes.ChangeReport;
@@ -52,6 +53,12 @@ final class LeaderAgreementTest {
   private static final Pattern NEW_LEADER =
       Pattern.compile("(?:leader|coordinator)\\.id [^,]*→ ([^,]+)");
 
+  /**
+   * Three members of JGroups 5.5.7. The coordinator is killed and restarts; later one is paused.
+   */
+  private static final Path VIEWS =
+      Path.of("src/test/resources/io/meshspan/backend/jgroups-coordinators.txt");
+
   @AutoClose
   private final SpanStore store = new MemoryStore(new StoreLimits(200_000, 100_000, 1L << 29));
 
@@ -60,7 +67,7 @@ final class LeaderAgreementTest {
       new Diagnosis(FindingKinds.ofBuild(), DiagnosisSettings.DEFAULTS);
 
   static List<Path> recordingsWithGroups() throws IOException {
-    List<Path> found = new ArrayList<>();
+    List<Path> found = new ArrayList<>(List.of(VIEWS));
     for (Path each : Recording.all()) {
       if (OF_GROUP.matcher(Files.readString(each)).find()) {
         found.add(each);
@@ -74,7 +81,7 @@ final class LeaderAgreementTest {
   void theStatusTheViewsAndTheChangeReportNameTheSameLeader(Path recording) throws IOException {
     List<Span> spans = Recording.read(recording, "test", START);
     TreeMap<Long, String> disagreements = new TreeMap<>();
-    boolean hasStatuses = spans.stream().anyMatch(it -> it.name().equals("raft.status"));
+    boolean hasStatuses = spans.stream().anyMatch(it -> GroupReport.of(it).isPeriodic());
     Set<String> previous = Set.of();
     Optional<Set<String>> status = Optional.empty();
     long changedAt = 0;

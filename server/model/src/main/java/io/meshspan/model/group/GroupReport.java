@@ -19,7 +19,6 @@ import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -185,10 +184,8 @@ public record GroupReport(
     return ids.contains(name) || ids.contains(id);
   }
 
-  /** Groups that have the same name differ in all of their members. */
-  public boolean maySharePeersWith(GroupReport other) {
-    return members.isEmpty()
-        || other.members.isEmpty()
-        || !Collections.disjoint(members, other.members);
+  /** The ID by which others name its sender as their leader; "" if the report does not say. */
+  public String senderId() {
+    return id.isEmpty() && leads() ? leader : id;
   }
 }

@@ -1,12 +1,17 @@
 package io.meshspan.model.group;
 
 import static io.meshspan.model.group.GroupReport.NO_TERM;
+import static java.util.Objects.requireNonNullElse;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import io.meshspan.model.Freshness;
 import io.meshspan.model.group.GroupReport.Role;
 import io.meshspan.model.group.GroupReport.Source;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,7 +22,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * The leader, members and sides of one group, as of its newest report. Statuses and views decide.
@@ -49,6 +53,7 @@ public final class GroupState<N> {
   private long highestTerm = NO_TERM;
   private long termRoseAt;
   private long reportedAt;
+  private long leaderChangedAt;
   private boolean isPeriodic;
 
   /** A node's latest report, and since when it has had that role. */
@@ -81,10 +86,11 @@ public final class GroupState<N> {
       reportedAt = Math.max(reportedAt, at);
       members.put(node, member);
       if (old != null) {
-        owners.remove(old.report.id(), node);
+        owners.remove(old.report.senderId(), node);
+        leaderChangedAt = old.report.leader().equals(report.leader()) ? leaderChangedAt : at;
       }
-      if (!report.id().isEmpty()) {
-        owners.put(report.id(), node);
+      if (!report.senderId().isEmpty()) {
+        owners.put(report.senderId(), node);
       }
     } else if (old == null
         || (!old.report.isPeriodic()
@@ -118,6 +124,35 @@ public final class GroupState<N> {
           case STATUS -> delay > REPLACED;
           default -> false;
         };
+  }
+
+  /** Whether a status is of this group. Another one with its name has no voter in common. */
+  public boolean includes(N node, GroupReport status) {
+    return members.containsKey(node)
+        || status.members().isEmpty()
+        || members().stream()
+            .map(it -> it.report.members())
+            .anyMatch(it -> it.isEmpty() || !Collections.disjoint(it, status.members()));
+  }
+
+  /** Separates Raft groups that have one name. A node without statuses is in the first. */
+  public static <T, N> Collection<List<T>> byVoters(
+      List<T> oldestFirst, Function<T, N> nodeOf, Function<T, GroupReport> reportOf) {
+    Map<N, GroupState<N>> groups = new LinkedHashMap<>();
+    for (T each : oldestFirst) {
+      N node = nodeOf.apply(each);
+      GroupReport report = reportOf.apply(each);
+      if (report.source() == Source.STATUS) {
+        if (!groups.containsKey(node)) {
+          var known = groups.values().stream().filter(it -> it.includes(node, report)).findFirst();
+          groups.put(node, known.orElse(new GroupState<>(any -> "", (by, id) -> Optional.empty())));
+        }
+        groups.get(node).add(node, report, 0);
+      }
+    }
+    Object first = groups.isEmpty() ? "" : groups.values().iterator().next();
+    Function<T, Object> groupOf = it -> requireNonNullElse(groups.get(nodeOf.apply(it)), first);
+    return oldestFirst.stream().collect(groupingBy(groupOf, LinkedHashMap::new, toList())).values();
   }
 
   /** Forgets members. */
@@ -162,17 +197,27 @@ public final class GroupState<N> {
         .orElse(id);
   }
 
-  /** The members that name each leader, by its name. Several sides are a split. */
+  /**
+   * The members that name each leader, by its name. Several sides are a split. Those beside the
+   * leader's count once they report after the last change, which a leader that has died never does.
+   */
   public Map<String, List<N>> sides(Predicate<N> isUp) {
-    Map<String, List<N>> sides =
-        current(isUp).stream()
-            .collect(
-                Collectors.groupingBy(
-                    this::leaderOf,
-                    TreeMap::new,
-                    Collectors.mapping(Member::node, Collectors.toList())));
-    sides.remove("");
+    Map<String, List<N>> sides = byLeader(current(isUp));
+    String leader = leader(isUp).map(Leader::name).orElse("");
+    sides
+        .entrySet()
+        .removeIf(
+            side ->
+                !side.getKey().equals(leader)
+                    && side.getValue().stream()
+                        .allMatch(it -> members.get(it).at < leaderChangedAt));
     return sides;
+  }
+
+  private Map<String, List<N>> byLeader(List<Member<N>> current) {
+    return current.stream()
+        .filter(it -> !leaderOf(it).isEmpty())
+        .collect(groupingBy(this::leaderOf, TreeMap::new, mapping(Member::node, toList())));
   }
 
   /** The leader of the highest term, or of the largest side. */
@@ -184,12 +229,13 @@ public final class GroupState<N> {
           .map(it -> new Leader(leaderOf(it), it.report));
     }
     List<Member<N>> current = current(isUp);
-    Map<String, List<N>> sides = sides(isUp);
+    Map<String, List<N>> sides = byLeader(current);
     return current.stream()
         .filter(it -> sides.containsKey(leaderOf(it)))
         .sorted(
             Comparator.<Member<N>>comparingLong(it -> it.report.term())
                 .thenComparingInt(it -> sides.get(leaderOf(it)).size())
+                .thenComparing(it -> it.at >= leaderChangedAt)
                 .thenComparing(this::leaderOf, Comparator.reverseOrder())
                 .reversed())
         .filter(it -> !isOutdated(it, current))

@@ -163,4 +163,22 @@ class GroupStateTest {
     view("d", "10.0.0.4", "10.0.0.9");
     assertThat(group.sides(any -> true)).containsOnlyKeys("c", "10.0.0.9");
   }
+
+  @Test
+  void aLeaderIsASecondSideOnlyIfItReportsAfterItsSuccessorsElection() {
+    List.of("a", "b", "c").forEach(node -> status(node, 1, 1, "a"));
+    List.of("b", "c").forEach(node -> status(node, 2, 2, "b"));
+    assertThat(group.sides(any -> true)).isEqualTo(Map.of("b", List.of("b", "c")));
+
+    status("a", 1, 3, "a");
+    assertThat(group.sides(any -> true)).containsOnlyKeys("a", "b");
+  }
+
+  @Test
+  void theIdByWhichALeaderNamesItselfStandsForItsNode() {
+    add("pod-a", 1, Source.STATUS, Role.LEADER, 1, "", "7");
+    add("pod-b", 1, Source.STATUS, Role.FOLLOWER, 1, "", "7");
+
+    assertThat(group.sides(any -> true)).isEqualTo(Map.of("pod-a", List.of("pod-a", "pod-b")));
+  }
 }

@@ -151,7 +151,8 @@ final class EventChanges {
     } else if (scan.declarations.events().contains(event.name())) {
       return scan.newSpans.contains(span.name())
           ? ""
-          : event.name() + ": " + scan.declarations.describe(event.name(), List.of(fields));
+          : (event.name() + ": " + scan.declarations.describe(event.name(), List.of(fields)))
+              .replaceFirst(": $", "");
     } else if (isOfWarnings || ERROR.matcher(severity).matches()) {
       scan.observed(ChangeScan.Source.MESSAGES, 0);
       String type = CodeNames.ofClass(fields.text(AttributeNames.EXCEPTION_TYPE));

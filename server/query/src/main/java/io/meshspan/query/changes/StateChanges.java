@@ -2,6 +2,7 @@ package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.group.GroupReport;
+import io.meshspan.model.group.GroupState;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.ChangeScan.Source;
@@ -10,14 +11,16 @@ import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds changes in the attributes of typed spans, such as a new leader or a commit index that stops
@@ -38,16 +41,18 @@ final class StateChanges {
   private final ChangeScan scan;
   private final Window window;
   private final ConsumerLag lag = new ConsumerLag();
+  private final Function<Node, String> names;
 
   private StateChanges(ChangeScan scan) {
     this.scan = scan;
     window = scan.window;
+    names = scan.names();
   }
 
   /** Takes the number of spans with each name. */
   static void report(ChangeScan scan, Map<String, Long> counts) {
-    StateChanges changes = new StateChanges(scan);
     Map<String, TypedSpans> byName = TypedSpans.read(scan, counts);
+    StateChanges changes = new StateChanges(scan);
     Optional.ofNullable(byName.get(SpanNames.CONSUMER_GROUP_LOG_STATUS))
         .ifPresent(it -> it.sorted().forEach(changes.lag::addEnds));
     byName.forEach(changes::report);
@@ -68,7 +73,8 @@ final class StateChanges {
         (subject, all) -> {
           int known = scan.facts.size();
           reportNew(subject, all, minNew);
-          reportShifts(subject, all);
+          GroupState.byVoters(all, Sample::node, Sample::report)
+              .forEach(it -> reportGroup(subject, it));
           scan.observed(Source.STATES, scan.facts.size() == known ? 1 : 0);
         });
   }
@@ -135,52 +141,82 @@ final class StateChanges {
     return CodeNames.line(subject.name() + " " + subject.subject(), 160);
   }
 
-  /** Compares the nodes' last reports, unless one of them is old, or has just changed. */
-  private void reportDisagreement(
-      Subject subject, Declarations.Key key, Map<Node, List<Sample>> byNode) {
-    Map<String, List<Sample>> byValue = new TreeMap<>();
-    for (List<Sample> samples : byNode.values()) {
-      Sample last = samples.get(samples.size() - 1);
-      AttributeValue value = last.fields().get(key.name());
-      boolean isSteady =
-          samples.stream()
-              .filter(it -> it.at() > last.at() - Window.MIN_DATA)
-              .allMatch(it -> Objects.equals(value, it.fields().get(key.name())));
-      if (value != null && isSteady && last.at() > window.end - Window.MIN_DATA) {
-        byValue.computeIfAbsent(Words.value(value), any -> new ArrayList<>()).add(last);
+  /** Leaders get the names that the views show. Other spans pass through unchanged. */
+  private void reportGroup(Subject subject, List<Sample> all) {
+    Map<String, Node> owners = new HashMap<>();
+    all.forEach(it -> owners.putIfAbsent(it.report().senderId(), it.node()));
+    owners.remove("");
+    GroupState<Node> group =
+        new GroupState<>(
+            it -> it.mesh.local(names.apply(it)), (any, id) -> Optional.ofNullable(owners.get(id)));
+    Map<Node, List<Sample>> byNode = new LinkedHashMap<>();
+    for (Sample each : all) {
+      Sample named = each;
+      if (each.report().isPeriodic()) {
+        group.add(each.node(), each.report(), each.at());
+        named = each.withLeader(group.leaderOf(each.node(), each.report()));
       }
+      byNode.computeIfAbsent(each.node(), any -> new ArrayList<>()).add(named);
     }
+    Stream<Node> inSides = group.sides(any -> true).values().stream().flatMap(List::stream);
+    List<List<Sample>> current =
+        group.isPeriodic() ? inSides.map(byNode::get).toList() : List.copyOf(byNode.values());
+    // Healthy nodes agree in these.
+    scan.declarations.keysOf(subject.name()).stream()
+        .filter(any -> scan.declarations.isStatus(subject.name()))
+        .filter(it -> it.name().endsWith(".version") || GroupReport.isLeaderKey(it.name()))
+        .forEach(it -> reportDisagreement(subject, it, current));
+    reportShifts(subject, byNode);
+  }
+
+  /**
+   * Compares the nodes' last reports, unless they are old. A value that is new has its own line.
+   */
+  private void reportDisagreement(
+      Subject subject, Declarations.Key key, List<List<Sample>> ofNodes) {
+    Function<Sample, AttributeValue> valueOf = it -> it.fields().get(key.name());
+    Function<List<Sample>, Sample> last = samples -> samples.get(samples.size() - 1);
+    Map<String, List<List<Sample>>> byValue =
+        ChangeScan.grouped(
+            ofNodes.stream()
+                .filter(it -> last.apply(it).at() > window.end - Window.MIN_DATA)
+                .filter(it -> valueOf.apply(last.apply(it)) != null),
+            it -> Words.value(valueOf.apply(last.apply(it))));
     String usual =
         byValue.keySet().stream()
+            .sorted()
             .max(Comparator.comparingInt(it -> byValue.get(it).size()))
             .orElse("");
-    List<Sample> peers = byValue.remove(usual);
+    List<List<Sample>> peers = byValue.remove(usual);
+    long since = Math.min(window.start, window.end - Window.MIN_DATA);
     byValue.forEach(
-        (value, samples) -> {
+        (value, side) -> {
           String text =
-              "%s: %s is %s, but %s on %s peers"
-                  .formatted(title(subject), key.label(), value, usual, peers.size());
-          for (Sample it : samples) {
-            scan.add(ChangeType.DIFFERS, text, it.node(), Fact.STANDING, text)
-                .example(it.trace(), "");
+              "%s: %s is %s, but %s on %s peer%s"
+                  .formatted(
+                      title(subject),
+                      key.label(),
+                      value,
+                      usual,
+                      peers.size(),
+                      peers.size() > 1 ? "s" : "");
+          for (List<Sample> samples : side) {
+            if (samples.stream().filter(it -> it.at() > since).map(valueOf).distinct().count()
+                == 1) {
+              scan.add(ChangeType.DIFFERS, text, samples.get(0).node(), Fact.STANDING, text)
+                  .example(last.apply(samples).trace(), "");
+            }
           }
         });
   }
 
-  private void reportShifts(Subject subject, List<Sample> all) {
+  private void reportShifts(Subject subject, Map<Node, List<Sample>> byNode) {
     boolean isStatus = scan.declarations.isStatus(subject.name());
-    Map<Node, List<Sample>> byNode = ChangeScan.grouped(all.stream(), Sample::node);
     boolean isGroup = subject.name().equals(SpanNames.CONSUMER_GROUP_STATUS);
     List<Declarations.Key> keys = new ArrayList<>(scan.declarations.keysOf(subject.name()));
     if (isGroup) {
       keys.add(0, ConsumerLag.KEY);
     }
-    keys.stream()
-        // Healthy nodes agree in these.
-        .filter(
-            it ->
-                isStatus && (it.name().endsWith(".version") || GroupReport.isLeaderKey(it.name())))
-        .forEach(it -> reportDisagreement(subject, it, byNode));
     byNode.forEach(
         (node, samples) -> {
           List<AttributeSeries.Shifted> shifts = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.group.GroupReport;
 import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.TraceIdSample;
@@ -36,7 +37,14 @@ final class TypedSpans {
       boolean isFailed,
       TraceId trace,
       SpanFields fields,
-      int items) {}
+      GroupReport report,
+      int items) {
+    Sample withLeader(String name) {
+      AttributeValue leader = name.isEmpty() ? null : new AttributeValue.StringValue(name);
+      SpanFields named = key -> GroupReport.isLeaderKey(key) ? leader : fields.get(key);
+      return new Sample(node, at, nanos, isFailed, trace, named, report, items);
+    }
+  }
 
   private final List<Sample> samples = new ArrayList<>();
   private TraceIdSample sample;
@@ -63,11 +71,11 @@ final class TypedSpans {
             byName.keySet().stream(), it -> isRemote ? byName.get(it).sample : TraceIdSample.ALL)
         .forEach(
             (sample, names) -> {
-              SpanColumns columns =
-                  new SpanColumns(
-                      names.stream()
-                          .flatMap(it -> scan.declarations.keysOf(it).stream())
-                          .map(Declarations.Key::name));
+              Stream<String> keys =
+                  names.stream()
+                      .flatMap(it -> scan.declarations.keysOf(it).stream())
+                      .map(Declarations.Key::name);
+              SpanColumns columns = new SpanColumns(Stream.concat(keys, GroupReport.KEYS.stream()));
               scan.queries.observeSample(
                   columns.projection(scan.window.whole(), scan.named(Set.copyOf(names)::contains)),
                   sample,
@@ -104,6 +112,7 @@ final class TypedSpans {
             isFailed,
             trace,
             SpanFields.of(copy),
+            GroupReport.of(span.series().name(), span.series().kind(), fields),
             size));
     // Each sample contains the next, so the result does not depend on the order of the spans.
     for (items += size; items > MAX_ITEMS && sample.oneIn() < MAX_ONE_IN; ) {

@@ -6,8 +6,10 @@ import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
@@ -25,7 +27,8 @@ public record Activity(
     long first,
     long last,
     long count,
-    OptionalLong number) {
+    OptionalLong number,
+    Optional<Details> details) {
   static final String START = SpanNames.MESH_NODE_START;
   static final String STOP = SpanNames.MESH_NODE_STOP;
   static final String ELECTION = SpanNames.RAFT_LEADER_ELECTION;
@@ -50,6 +53,9 @@ public record Activity(
       return new Type(name, series.kind(), state, GroupReport.of(name, series.kind(), fields));
     }
   }
+
+  /** What is known of a span that was read singly. A filter may have selected it. */
+  public record Details(TraceId trace, boolean isSelected, boolean isStalled) {}
 
   boolean is(String name) {
     return type.name().equals(name);

@@ -21,6 +21,7 @@ import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -78,6 +79,7 @@ public final class ActivityScan {
               Stream.of(
                   AttributeNames.RUNTIME_NODE_PENDING,
                   AttributeNames.RAFT_COMMIT_INDEX,
+                  AttributeNames.RAFT_COMMIT_WAIT_TIME,
                   AttributeNames.LEDGER_BLOCK_HEIGHT,
                   AttributeNames.FL_ROUND,
                   AttributeNames.REPLICATION_BROKER_STATE,
@@ -109,11 +111,29 @@ public final class ActivityScan {
     long last = Long.MIN_VALUE;
     long count;
     OptionalLong number = OptionalLong.empty();
+    Optional<Activity.Details> details = Optional.empty();
 
     void add(long from, long to, long spans) {
       first = Math.min(first, from);
       last = Math.max(last, to);
       count += spans;
+    }
+
+    void add(SpanCursor span, SpanFields fields) {
+      long start = span.startEpochNanos();
+      if (start >= last && ROLES.contains(span.series().name())) {
+        double value =
+            SpanSums.number(
+                fields,
+                switch (span.series().name()) {
+                  case NodeRoles.BLOCK -> AttributeNames.LEDGER_BLOCK_HEIGHT;
+                  case NodeRoles.BROKER -> AttributeNames.REPLICATION_PARTITIONS_LEADING;
+                  case Activity.STATUS, Activity.COMMIT -> AttributeNames.RAFT_COMMIT_INDEX;
+                  default -> AttributeNames.FL_ROUND;
+                });
+        number = Double.isFinite(value) ? OptionalLong.of((long) value) : OptionalLong.empty();
+      }
+      add(start, start, 1);
     }
 
     Sum addOlder(Sum older) {
@@ -156,7 +176,33 @@ public final class ActivityScan {
     if (scan.hasPending || queries.mesh().isPresent()) {
       new PendingProcesses(queries, range).lastHeard().forEach(scan::addPending);
     }
-    return scan.result(readFrom);
+    return scan.result(scan.sums.entrySet(), readFrom);
+  }
+
+  /**
+   * Returns an activity for each wanted span. Those that a filter selects then follow once more.
+   */
+  static Result ofEach(
+      QueryService queries, TimeRange range, SpanPredicate wanted, Optional<SpanPredicate> filter) {
+    ActivityScan scan = new ActivityScan(queries);
+    Map<Key, Key> keys = new HashMap<>();
+    List<Map.Entry<Key, Sum>> all = new ArrayList<>();
+    SpanPredicate selected = filter.map(wanted::and).orElse(wanted);
+    for (SpanPredicate part : filter.isEmpty() ? List.of(wanted) : List.of(wanted, selected)) {
+      COLUMNS.read(
+          queries,
+          range,
+          part,
+          (span, fields) -> {
+            boolean isStalled = fields.nanos(AttributeNames.RAFT_COMMIT_WAIT_TIME) > 0;
+            Sum sum = new Sum();
+            sum.add(span, fields);
+            sum.details =
+                Optional.of(new Activity.Details(span.traceId(), part.equals(selected), isStalled));
+            all.add(Map.entry(keys.computeIfAbsent(scan.keyOf(span, fields), same -> same), sum));
+          });
+    }
+    return scan.result(all, range.startEpochNanos());
   }
 
   /** Lists a node that only tried to start. Such tries do not change the role of a known node. */
@@ -381,50 +427,36 @@ public final class ActivityScan {
       hasPending = true;
       return Next.CONTINUE;
     }
-    long start = span.startEpochNanos();
-    NodeNames.Sender sender =
-        names.add(span.series().resource(), SpanSums.label(fields, ProcessIdentity.NODE_ID), start);
-    Sum sum =
-        into.computeIfAbsent(
-            new Key(sender, Activity.Type.of(span.series(), fields)), any -> new Sum());
-    if (start >= sum.last && ROLES.contains(span.series().name())) {
-      sum.number =
-          number(
-              fields,
-              switch (span.series().name()) {
-                case NodeRoles.BLOCK -> AttributeNames.LEDGER_BLOCK_HEIGHT;
-                case NodeRoles.BROKER -> AttributeNames.REPLICATION_PARTITIONS_LEADING;
-                case Activity.STATUS, Activity.COMMIT -> AttributeNames.RAFT_COMMIT_INDEX;
-                default -> AttributeNames.FL_ROUND;
-              });
-    }
-    sum.add(start, start, 1);
+    into.computeIfAbsent(keyOf(span, fields), any -> new Sum()).add(span, fields);
     return into.size() < MAX_ACTIVITIES ? Next.CONTINUE : Next.STOP;
   }
 
-  static OptionalLong number(SpanFields fields, String key) {
-    double number = SpanSums.number(fields, key);
-    return Double.isFinite(number) ? OptionalLong.of((long) number) : OptionalLong.empty();
+  private Key keyOf(SpanCursor span, SpanFields fields) {
+    String nodeId = SpanSums.label(fields, ProcessIdentity.NODE_ID);
+    NodeNames.Sender sender = names.add(span.series().resource(), nodeId, span.startEpochNanos());
+    return new Key(sender, Activity.Type.of(span.series(), fields));
   }
 
-  private Result result(long readFrom) {
+  private Result result(Collection<Map.Entry<Key, Sum>> all, long readFrom) {
     List<Activity> activities = new ArrayList<>();
-    sums.forEach(
-        (key, sum) ->
-            activities.add(
-                new Activity(
-                    names.key(key.sender()),
-                    key.sender().process(),
-                    key.type(),
-                    sum.first,
-                    sum.last,
-                    sum.count,
-                    sum.number)));
+    Map<NodeKey, String> byKey = new HashMap<>();
+    for (Map.Entry<Key, Sum> each : all) {
+      NodeNames.Sender sender = each.getKey().sender();
+      NodeKey node = names.key(sender);
+      Sum sum = each.getValue();
+      byKey.put(node, names.name(sender));
+      activities.add(
+          new Activity(
+              node,
+              sender.process(),
+              each.getKey().type(),
+              sum.first,
+              sum.last,
+              sum.count,
+              sum.number,
+              sum.details));
+    }
     activities.removeIf(each -> each.process().isWatcher() && !each.node().isNamed());
-    Map<NodeKey, String> byKey =
-        sums.keySet().stream()
-            .map(Key::sender)
-            .collect(Collectors.toMap(names::key, names::name, (one, same) -> one));
     return new Result(activities, byKey, readFrom);
   }
 }

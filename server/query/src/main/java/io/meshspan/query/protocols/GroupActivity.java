@@ -54,7 +54,7 @@ final class GroupActivity {
     // An ID may be named before its first owner reports.
     Map<String, NodeKey> owners = new HashMap<>();
     for (Activity each : activities) {
-      owners.putIfAbsent(each.report().id(), each.node());
+      owners.putIfAbsent(each.report().senderId(), each.node());
       owners.putIfAbsent(each.node().id(), each.node());
     }
     owners.remove("");
@@ -95,8 +95,9 @@ final class GroupActivity {
     groups.forEach(
         (id, group) -> {
           group.sort(Comparator.comparingLong(Activity::first));
-          clusters(group)
-              .forEach(cluster -> found.add(new GroupActivity(id, cluster, nodes, names)));
+          clusters(group).stream()
+              .flatMap(it -> GroupState.byVoters(it, Activity::node, Activity::report).stream())
+              .forEach(it -> found.add(new GroupActivity(id, it, nodes, names)));
         });
     found.sort(Comparator.comparing(it -> it.id.name()));
     return found;

@@ -41,6 +41,7 @@ final class GroupRoles {
   private void add(GroupActivity group, String ofGroup, long readFrom) {
     GroupState<NodeKey> state = group.state;
     Optional<GroupState.Leader> leader = state.leader(group::isUp);
+    Set<String> leaders = state.sides(group::isUp).keySet();
     for (GroupState.Member<NodeKey> member : state.members()) {
       NodeKey node = member.node();
       String name = group.nameOf(node);
@@ -53,7 +54,7 @@ final class GroupRoles {
         String role =
             state.isSilent(member)
                 ? "former member" + ofGroup
-                : (named.equals(name) ? "coordinator" : "member")
+                : (named.equals(name) && leaders.contains(name) ? "coordinator" : "member")
                     + ofGroup
                     + ", "
                     + size

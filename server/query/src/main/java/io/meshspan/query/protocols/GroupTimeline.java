@@ -7,10 +7,13 @@ import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.group.GroupReport.Role;
 import io.meshspan.model.group.GroupState;
 import io.meshspan.query.names.ConventionRegistry;
+import io.meshspan.query.nodes.NodeDirectory;
+import io.meshspan.query.protocols.Activity.Details;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.TraceId;
 import io.meshspan.store.node.NodeIds;
 import io.meshspan.store.node.NodeKey;
+import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -71,9 +74,6 @@ public final class GroupTimeline {
   public record Member(
       String node, boolean isSilent, long lag, List<Period> periods, List<Position> positions) {}
 
-  /** What a scan for activities does not read of a span. */
-  record Details(TraceId trace, boolean isSelected, boolean isStalled) {}
-
   private final GroupActivity group;
   private final TimeRange range;
   private final long stepNanos;
@@ -92,15 +92,16 @@ public final class GroupTimeline {
     long from;
     long at;
     boolean isPeriodic;
+    ProcessIdentity process;
     Optional<TraceId> trace = Optional.empty();
     Activity commit;
     Optional<TraceId> traceOfCommit = Optional.empty();
     long lag;
 
-    /** Ends the period at a time. Only a missing status or view shows a silence. */
-    void close(long to) {
+    /** Ends the period at a time if it lasts, or else at its last span. */
+    void close(long to, boolean lasts) {
       boolean isSilent = isPeriodic && Freshness.MEMBER.isStale(at, to);
-      addPeriod(from, isSilent ? at : to, status);
+      addPeriod(from, lasts && !isSilent ? to : at, status);
       if (isSilent) {
         addPeriod(at, to, new Status(State.SILENT, "", GroupReport.NO_TERM, 0));
       }
@@ -150,7 +151,8 @@ public final class GroupTimeline {
   }
 
   /** Takes a span that the group's state has just seen. */
-  void add(Activity span, long at, Optional<Details> details) {
+  void add(Activity span, long at) {
+    Optional<Details> details = span.details();
     GroupReport report = span.report();
     if (!report.isPeriodic()
         && !span.is(Activity.REPLICATION)
@@ -167,8 +169,11 @@ public final class GroupTimeline {
     }
     now = at;
     Status status = statusOf(span, lane.status, details.filter(Details::isStalled).isPresent());
-    if (!status.equals(lane.status) || (lane.isPeriodic && Freshness.MEMBER.isStale(lane.at, at))) {
-      lane.close(lane.isPeriodic ? at : lane.at);
+    boolean hasGap =
+        !span.process().equals(lane.process)
+            || (lane.isPeriodic && Freshness.MEMBER.isStale(lane.at, at));
+    if (hasGap || !status.equals(lane.status)) {
+      lane.close(at, lane.isPeriodic && !hasGap);
       lane.status = status;
       lane.from = at;
     }
@@ -176,6 +181,7 @@ public final class GroupTimeline {
     lane.trace =
         lane.at < range.startEpochNanos() ? trace.or(() -> lane.trace) : lane.trace.or(() -> trace);
     lane.at = at;
+    lane.process = span.process();
     lane.isPeriodic = report.isPeriodic();
     if (span.number().isPresent() && at == span.last() && !span.is(Activity.VIEW)) {
       lane.commit = span;
@@ -185,6 +191,10 @@ public final class GroupTimeline {
       if (BY_POSITION.compare(span, known) >= 0 || Freshness.MEMBER.isStale(known.last(), at)) {
         furthest.put(at, span);
       }
+    } else if (lane.commit != null
+        && lane.commit.report().leads()
+        && status.state() == State.FOLLOWER) {
+      lane.commit = null; // in some systems only leaders report commits
     }
   }
 
@@ -211,26 +221,34 @@ public final class GroupTimeline {
   }
 
   /** Ends the last periods, and returns the members by name. */
-  List<Member> finish(Optional<String> leader) {
+  List<Member> finish(Optional<String> leader, Set<String> sides, NodeDirectory nodes) {
     addPositions();
     GroupState<NodeKey> state = group.state;
     List<Member> members = new ArrayList<>();
     for (GroupState.Member<NodeKey> each : state.members()) {
       Lane lane = lanes.getOrDefault(each.node(), new Lane());
       String name = group.nameOf(each.node());
-      boolean isSilent = state.isSilent(each);
+      long end = Math.max(now, range.endEpochNanos());
+      end -= nodes.lagAt(end, each.node()); // a late clock is no silence
+      boolean isSilent = each.report().isPeriodic() && Freshness.MEMBER.isStale(each.at(), end);
       boolean hasLeft = isSilent && state.isRemoved(each.node(), it -> !state.isSilent(it));
       // A replica without a node ID does not come back under its name.
       if (!isSilent
           || each.at() >= range.startEpochNanos()
           || (each.node().isNamed() && !hasLeft)) {
+        String named = state.leaderOf(each.node(), each.report());
         lane.close(
-            lane.isPeriodic || leader.equals(Optional.of(name))
-                ? Math.max(now, range.endEpochNanos())
-                : lane.at);
+            end,
+            lane.isPeriodic
+                ? group.isUp(each.node()) && (!named.equals(name) || sides.contains(name))
+                : leader.equals(Optional.of(name)));
         members.add(
             new Member(
-                name, isSilent && !hasLeft, hasLeft ? 0 : lane.lag, lane.periods, lane.positions));
+                name,
+                isSilent && !hasLeft,
+                hasLeft || lane.commit == null ? 0 : lane.lag,
+                lane.periods,
+                lane.positions));
       }
     }
     members.sort(Comparator.comparing(Member::node, NodeIds.NATURAL_ORDER));

@@ -3,22 +3,17 @@ package io.meshspan.query.protocols;
 import io.meshspan.model.Freshness;
 import io.meshspan.model.Json;
 import io.meshspan.model.consumers.SpanFields;
-import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.group.GroupState;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.query.QueryService;
-import io.meshspan.store.SpanCursor;
+import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
-import io.meshspan.store.node.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,12 +33,6 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
 
   private static final int MAX_STEPS = 120;
   private static final int MAX_POSITIONS = 20_000;
-
-  private static final SpanColumns COLUMNS =
-      new SpanColumns(
-          Stream.concat(
-              GroupReport.KEYS.stream(),
-              Stream.of(AttributeNames.RAFT_COMMIT_INDEX, AttributeNames.RAFT_COMMIT_WAIT_TIME)));
 
   /**
    * A group at the end of the range.
@@ -76,9 +65,7 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
       long now) {
     long end = range.endEpochNanos();
     ActivityScan.Result scan =
-        hasViews
-            ? new ActivityScan.Result(List.of(), Map.of(), 0)
-            : ActivityScan.of(queries, new TimeRange(Math.max(0, end - MAX_IDLE), end));
+        ActivityScan.of(queries, new TimeRange(Math.max(0, end - MAX_IDLE), end));
     Map<NodeKey, NodeHistory> nodes = NodeHistory.of(scan.activities());
     boolean readsLog = !hasViews && lacksStatuses(nodes);
     Set<String> wanted =
@@ -88,42 +75,35 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
     long before = readsLog ? MAX_IDLE : Freshness.MEMBER.nanos();
     TimeRange wider = range.startingEarlier(before);
     long readFrom = ScanBudget.readFrom(queries, wider, wanted::contains, SumsQuery.MAX_SPANS);
-    Map<NodeKey, String> names = new HashMap<>(scan.names());
-    IdentityHashMap<Activity, GroupTimeline.Details> spans =
-        read(
-            queries,
-            new TimeRange(readFrom, end),
-            new SpanPredicate.OnName(wanted::contains),
-            filter,
-            names);
+    SpanPredicate named = new SpanPredicate.OnName(wanted::contains);
+    ActivityScan.Result each =
+        ActivityScan.ofEach(queries, new TimeRange(readFrom, end), named, filter);
+    Map<NodeKey, String> names = new HashMap<>(each.names());
+    names.putAll(scan.names());
     // A watcher stands in only for a node that sends no spans itself.
-    spans
-        .keySet()
-        .removeIf(
-            it ->
-                it.process().isWatcher()
-                    && nodes.containsKey(it.node())
-                    && !nodes.get(it.node()).newest().process().isWatcher());
+    List<Activity> spans = new ArrayList<>(each.activities());
+    spans.removeIf(
+        it ->
+            it.process().isWatcher()
+                && nodes.containsKey(it.node())
+                && !nodes.get(it.node()).newest().process().isWatcher());
 
     long start = Math.max(readFrom, range.startEpochNanos());
     TimeRange shown = new TimeRange(start, Math.max(start, Math.min(end, now)));
     long members =
-        spans.keySet().stream()
-            .map(it -> List.of(it.node(), it.report().group()))
-            .distinct()
-            .count();
+        spans.stream().map(it -> List.of(it.node(), it.report().group())).distinct().count();
     long steps = Math.max(1, Math.min(MAX_STEPS, MAX_POSITIONS / (members + 1)));
     Stream<Activity> scanned =
         nodes.values().stream()
             .flatMap(it -> it.oldestFirst().stream())
-            .filter(it -> !it.is(Activity.VIEW));
+            .filter(it -> it.is(Activity.VIEW) == hasViews);
     List<Group> groups = new ArrayList<>();
     for (GroupActivity group :
-        GroupActivity.of(Stream.concat(spans.keySet().stream(), scanned), nodes, names)) {
+        GroupActivity.of(Stream.concat(spans.stream(), scanned), nodes, names)) {
       GroupTimeline timeline =
           new GroupTimeline(group, shown, (end - start) / steps + 1, filter.isEmpty());
-      group.replay((span, at) -> timeline.add(span, at, Optional.ofNullable(spans.get(span))));
-      describe(group, timeline)
+      group.replay(timeline::add);
+      describe(group, timeline, queries.nodes())
           .filter(it -> !it.isPeriodic() || !Freshness.MEMBER.isStale(it.lastReport(), start))
           .ifPresent(groups::add);
     }
@@ -145,58 +125,9 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
         || servers.stream().anyMatch(it -> it.newest(Activity.STATUS).isEmpty());
   }
 
-  /** Returns an activity for each span, and adds the names of their nodes. */
-  private static IdentityHashMap<Activity, GroupTimeline.Details> read(
-      QueryService queries,
-      TimeRange range,
-      SpanPredicate wanted,
-      Optional<SpanPredicate> filter,
-      Map<NodeKey, String> known) {
-    Set<List<Object>> selected = new HashSet<>();
-    filter.ifPresent(
-        it ->
-            new SpanColumns(Stream.of())
-                .read(queries, range, wanted.and(it), (span, any) -> selected.add(idOf(span))));
-    NodeNames names = NodeNames.of(queries, List.of());
-    Map<Activity.Type, Activity.Type> types = new HashMap<>();
-    IdentityHashMap<Activity, GroupTimeline.Details> spans = new IdentityHashMap<>();
-    // Nodes have their keys and names only once all of them are known.
-    List<Runnable> pending = new ArrayList<>();
-    COLUMNS.read(
-        queries,
-        range,
-        wanted,
-        (span, fields) -> {
-          long at = span.startEpochNanos();
-          NodeNames.Sender sender =
-              names.add(
-                  span.series().resource(), SpanSums.label(fields, ProcessIdentity.NODE_ID), at);
-          Activity.Type type =
-              types.computeIfAbsent(Activity.Type.of(span.series(), fields), same -> same);
-          var index = ActivityScan.number(fields, AttributeNames.RAFT_COMMIT_INDEX);
-          var details =
-              new GroupTimeline.Details(
-                  span.traceId(),
-                  filter.isEmpty() || selected.contains(idOf(span)),
-                  fields.nanos(AttributeNames.RAFT_COMMIT_WAIT_TIME) > 0);
-          pending.add(
-              () -> {
-                known.putIfAbsent(names.key(sender), names.name(sender));
-                spans.put(
-                    new Activity(names.key(sender), sender.process(), type, at, at, 1, index),
-                    details);
-              });
-        });
-    pending.forEach(Runnable::run);
-    return spans;
-  }
-
-  private static List<Object> idOf(SpanCursor span) {
-    return List.of(span.traceId(), span.startEpochNanos(), span.series());
-  }
-
   /** Empty if only clients have named the group. */
-  private static Optional<Group> describe(GroupActivity group, GroupTimeline timeline) {
+  private static Optional<Group> describe(
+      GroupActivity group, GroupTimeline timeline, NodeDirectory nodes) {
     GroupState<NodeKey> state = group.state;
     Optional<GroupState.Leader> leader = state.leader(group::isUp);
     Map<String, List<String>> sides = new TreeMap<>();
@@ -217,6 +148,6 @@ public record Groups(List<Group> groups, @Json.UnixNano Optional<Long> readFrom)
                     newest.report().protocol(),
                     sides,
                     newest.at(),
-                    timeline.finish(leader.map(GroupState.Leader::name))));
+                    timeline.finish(leader.map(GroupState.Leader::name), sides.keySet(), nodes)));
   }
 }

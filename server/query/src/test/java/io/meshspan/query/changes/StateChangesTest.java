@@ -205,4 +205,34 @@ final class StateChangesTest {
 
     assertThat(script.text()).contains("Some protocol states were not compared.");
   }
+
+  @Test
+  void aCoordinatorHasTheNameOfItsNode() {
+    views(
+        (node, second) ->
+            "~member.id=u%s; ~coordinator.id=u%s".formatted(node, second < 340 ? 1 : 2));
+
+    assertThat(script.lines()).singleElement().asString().endsWith("coordinator.id n1 → n2");
+  }
+
+  @Test
+  void theStaleLeaderDiffersAndNotItsSuccessor() {
+    raft(
+        (id, second) ->
+            second < 390 || id.equals("n1") ? "~term=2; ~leader.id=n1" : "~term=3; ~leader.id=n3");
+
+    assertThat(script.lines())
+        .containsExactly(
+            "08:06:30.0 state n2, n3: raft.status: term 2 → 3, leader.id n1 → n3",
+            "throughout differs n1: raft.status: leader.id is n1, but n3 on 2 peers");
+  }
+
+  @Test
+  void groupsWithOneIdAndNoCommonVoterDoNotDiffer() {
+    raft(
+        (id, second) ->
+            id.equals("n3") ? "~leader.id=n3; ~voters=[n3]" : "~leader.id=n1; ~voters=[n1,n2]");
+
+    assertThat(script.lines()).isEmpty();
+  }
 }

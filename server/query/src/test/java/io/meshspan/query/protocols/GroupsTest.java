@@ -8,9 +8,14 @@ import io.meshspan.query.protocols.GroupTimeline.Member;
 import io.meshspan.query.protocols.GroupTimeline.State;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.TimeRange;
+import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
+import io.meshspan.store.model.TraceId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -246,5 +251,100 @@ final class GroupsTest {
     assertThat(group.members().get(1).periods())
         .last()
         .matches(it -> it.status().state() == State.SILENT);
+  }
+
+  @Test
+  void groupsWithOneIdAndNoCommonVoterAreNoSplit() {
+    add(0.5, 3, Activity.ELECTION, "raft.election.outcome=won raft.term=1");
+    for (int server = 0; server < 4; server++) {
+      String peers = server < 2 ? "n0 raft.voters=[n0,n1]" : "n3 raft.voters=[n2,n3]";
+      add(1, server, Activity.STATUS, "raft.term=1 raft.leader.id=" + peers);
+    }
+
+    assertThat(groups(0, 2, ""))
+        .extracting(Groups.Group::sides)
+        .containsExactlyInAnyOrder(
+            Map.of("n0", List.of("n0", "n1")), Map.of("n3", List.of("n2", "n3")));
+  }
+
+  @Test
+  void aKilledLeaderDoesNotLeadBesideItsSuccessor() {
+    for (int second = 0; second < 20; second++) {
+      for (int server = second < 5 || second > 12 ? 0 : 1; server < 3; server++) {
+        int leader = second < 6 ? 0 : 1;
+        String process = server == 0 && second > 12 ? " process.pid=2" : " process.pid=1";
+        stored.add(
+            second,
+            resource("service.name=kv mesh.node.id=" + name(server) + process),
+            Activity.STATUS,
+            "raft.term=%s raft.leader.id=n%<s".formatted(leader));
+      }
+    }
+
+    assertThat(groups(0, 10, "").get(0).sides()).containsOnlyKeys("n1");
+    for (int end : List.of(10, 20)) {
+      assertThat(statesAt(groups(0, end, "").get(0), 8))
+          .containsExactly("n1 LEADER", "n2 FOLLOWER");
+    }
+  }
+
+  @Test
+  void aFormerLeaderIsNotBehindWhereOnlyLeadersReportCommits() {
+    add(1, 0, Activity.COMMIT, "raft.role=leader raft.term=1 raft.commit.index=1");
+    for (int second = 2; second < 40; second++) {
+      add(second, 1, Activity.COMMIT, "raft.role=leader raft.term=2 raft.commit.index=" + second);
+      stored.add(
+          second,
+          resource("service.name=kv mesh.node.id=n0"),
+          Activity.REPLICATION,
+          SpanKind.SERVER,
+          "raft.term=2");
+    }
+
+    assertThat(names(groups(0, 40, "").get(0), it -> it.lag() > 0)).isEmpty();
+  }
+
+  @Test
+  void aDeadCoordinatorKeepsItsNameInALaterRange() {
+    add(1, 0, Activity.VIEW, "mesh.member.id=a mesh.coordinator.id=a");
+    IntStream.range(1, 40)
+        .forEach(second -> add(second, 1, Activity.VIEW, "mesh.member.id=b mesh.coordinator.id=a"));
+
+    Groups.Group group =
+        Groups.of(
+                stored.queries(),
+                new TimeRange(nanos(35), nanos(40)),
+                true,
+                Optional.empty(),
+                Long.MAX_VALUE)
+            .groups()
+            .get(0);
+
+    assertThat(group.sides()).isEqualTo(Map.of("n0", List.of("n1")));
+    assertThat(names(group, Member::isSilent)).containsExactly("n0");
+  }
+
+  @Test
+  void aGroupThatSendsNothingMoreIsNotReporting() {
+    add(1, 0, Activity.STATUS, "raft.role=leader");
+    add(1, 1, Activity.STATUS, "raft.leader.id=n0");
+
+    assertThat(names(groups(0, 40, "").get(0), Member::isSilent)).containsExactly("n0", "n1");
+  }
+
+  @Test
+  void aServerWhoseClockIsLateStillReports() {
+    for (int second = 40; second < 100; second++) {
+      add(second, 0, Activity.STATUS, "raft.role=leader");
+      Span late =
+          Span.builder(new TraceId(1, second), new SpanId(1), Activity.STATUS)
+              .times(nanos(second - 40), nanos(second - 40))
+              .resource(resource("service.name=kv mesh.node.id=n1"))
+              .build();
+      stored.queries().nodes().observe(List.of(late), nanos(second));
+      add(second - 40, 1, Activity.STATUS, "raft.leader.id=n0");
+    }
+
+    assertThat(names(groups(0, 100, "").get(0), Member::isSilent)).isEmpty();
   }
 }

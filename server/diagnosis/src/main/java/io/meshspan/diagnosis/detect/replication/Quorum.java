@@ -321,10 +321,7 @@ final class Quorum {
 
   /** Whether a status is of this group, and not of another one with its name. */
   boolean includes(Span status, Node node) {
-    return members.containsKey(node)
-        || state.members().stream()
-            .map(GroupState.Member::report)
-            .anyMatch(GroupReport.of(status)::maySharePeersWith);
+    return state.includes(node, GroupReport.of(status));
   }
 
   /** Reports {@code no-leader}. Returns true if no majority of the voters can have a leader. */
