@@ -70,6 +70,21 @@ class RaftPageTest {
   }
 
   @Test
+  void allReplicasOfTheSmallerSideHaveDiverged(Chromium chromium) {
+    for (int second = 0; second < 20; second++) {
+      statuses(1_000L * second, 1, 1);
+      for (int node = 1; node <= 5; node++) {
+        span(1_000L * second, node, "raft.commit")
+            .with("raft.commit.index", second)
+            .with("raft.state.hash", (node > 3 && second >= 12 ? "bad." : "c0de") + second);
+      }
+    }
+    try (PageUnderTest page = PageUnderTest.ofNothing()) {
+      opens(page, chromium, "?range=1m").sees("Diverged node-4, node-5 report bad.");
+    }
+  }
+
+  @Test
   void theReplicaThatHasDivergedIsMarkedWithItsHash(Chromium chromium) {
     for (int second = 0; second < 20; second++) {
       statuses(1_000L * second, 1, 1);

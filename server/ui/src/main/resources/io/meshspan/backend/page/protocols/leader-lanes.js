@@ -6,6 +6,7 @@ import {localName} from '../model/meshes.js';
 import {tracePath} from '../model/route.js';
 import {stylesOf} from '../model/series-colors.js';
 import {byName, counted, groups, millis} from '../model/sums.js';
+import {newestOf} from './key-figures.js';
 
 /**
  * @typedef {{node: string, silent: boolean, lag: number, periods: any[], positions: any[]}} Member
@@ -91,10 +92,15 @@ export function leaderPanels(panel, {key, all: reported, itemsOf, others = []}, 
     title: all.length > 1 && name ? `${panel.title} of ${name.replace(UUID, '$1')}` : panel.title,
     draw(frame, title) {
       const silences = periods.filter(period => !isReported(period)).map(silence);
-      const items = [...itemsOf(periods.filter(isReported)), ...silences, ...(besides.get(name) ?? [])];
+      // Two groups may have one name.
+      const isOwn = (/** @type {string} */ node) =>
+        periods.some(period => period.node === node) ||
+        !all.some(other => other.name === name && other.periods.some(period => period.node === node));
+      const events = (besides.get(name) ?? []).filter(item => isOwn(item.lane));
+      const items = [...itemsOf(periods.filter(isReported)), ...silences, ...events];
       const chart = lanes(title, items, {
         ...frame,
-        findings: (all.length > 1 ? ofGroup(frame.findings, name) : frame.findings).map(onCulprits),
+        findings: (all.length > 1 ? ofGroup(frame.findings, name, isOwn) : frame.findings).map(onCulprits),
       });
       return index === MOST_CHARTS - 1 && hidden.length > 0
         ? html`${chart}
@@ -106,25 +112,37 @@ export function leaderPanels(panel, {key, all: reported, itemsOf, others = []}, 
 
 /**
  * A finding about a group shades all of its lanes, as one about a mesh does, and none of another group.
- * @param {import('../model/incidents.js').Finding[]} findings @param {string} name
+ * @param {import('../model/incidents.js').Finding[]} findings @param {string} name @param {(node: string) => boolean} isOwn
  */
-const ofGroup = (findings, name) =>
+const ofGroup = (findings, name, isOwn) =>
   findings.flatMap(finding => {
+    if (finding.evidence.length > 0 && !finding.evidence.some(({node}) => isOwn(localName(node, finding.mesh))))
+      return [];
     const group = finding.about.find(subject => subject.type === 'group');
     if (!group) return [finding];
-    return group.names.includes(name) ? [{...finding, about: [{...group, type: 'mesh'}]}] : [];
+    return group.names.some(each => each.replace(/ ?#\d+$/, '') === name)
+      ? [{...finding, about: [{...group, type: 'mesh'}]}]
+      : [];
   });
 
 /**
- * The replicas whose state differs from the majority's. The evidence has a span of each side, the largest first.
+ * The sides whose state differs from that of most replicas; all sides, if none is the largest.
+ * A criterion's value has a time, an index, a flag and the hash. The newest are of one conflict.
  * @param {import('../model/incidents.js').Finding} finding
  */
-export const divergedIn = ({kind, evidence, mesh}) =>
-  kind === 'diverged-replica' ? evidence.slice(1).map(({node}) => localName(node, mesh)) : [];
+export function divergedIn({kind, criteria = [], mesh}) {
+  const claims = (kind === 'diverged-replica' ? criteria : []).map(({node, value = ''}) => {
+    const [at, , , ...hash] = value.split(' ');
+    return {node: localName(node, mesh), at: Number(at), hash: hash.join(' ')};
+  });
+  const newest = claims.filter(({at}) => at === newestOf(claims));
+  const sides = [...groups(newest, claim => claim.hash).values()].sort((a, b) => b.length - a.length);
+  return sides.slice(sides[0]?.length > sides[1]?.length ? 1 : 0).flat();
+}
 
 /** @param {import('../model/incidents.js').Finding} finding */
 function onCulprits(finding) {
-  const names = divergedIn(finding);
+  const names = divergedIn(finding).map(claim => claim.node);
   return names.length > 0 ? {...finding, subjects: names, about: [{type: 'node', names}]} : finding;
 }
 

@@ -208,7 +208,7 @@ function figures(all, members, frame, term) {
   const unled = all.filter(group => !group.leader || group.sides.length > 1);
   const tone = unled.some(group => group.periodic) ? 'bad' : '';
   const behind = members.filter(member => member.lag > 0);
-  const open = frame.findings.filter(finding => isOpenAt(finding, endOf(frame)) && divergedIn(finding).length > 0);
+  const open = frame.findings.filter(finding => isOpenAt(finding, endOf(frame)));
   return [
     all.length > 1 && {label: 'Groups with one leader', value: `${all.length - unled.length} of ${all.length}`, tone},
     all.length === 1 && {
@@ -224,9 +224,13 @@ function figures(all, members, frame, term) {
         only.sides.map(side => side.leader),
         'bad',
       ),
-    // The sentence ends with the value of the smallest side.
-    ...open.map(finding =>
-      culprits('Diverged', divergedIn(finding), 'bad', finding.sentence.match(/.* (reports? \S+)\./)?.[1]),
+    ...[...groups(open.flatMap(divergedIn), claim => claim.hash)].map(([hash, side]) =>
+      culprits(
+        'Diverged',
+        side.map(claim => claim.node),
+        'bad',
+        `${side.length > 1 ? 'report' : 'reports'} ${hash}`,
+      ),
     ),
     members.length > 0 &&
       culprits(
