@@ -87,6 +87,8 @@ public final class LintCommand implements Callable<Integer> {
     FileReport ofFiles = new FileReport();
     inputs.read(files, SpanFileSet.forLint(lint, ofFiles));
     inputs.print(ofFiles);
+    PrintWriter out = spec.commandLine().getOut();
+    lint.invariantsNotChecked().forEach(each -> out.println("Not checked: " + each));
     return lint.finish();
   }
 

@@ -50,7 +50,10 @@ final class Expectations {
         failures.add("expected no " + kind + ", but found: " + found.get().report().sentence());
       } else if (found.isEmpty()) {
         // Otherwise a mistyped name would pass as a quiet rule.
-        List<String> gaps = replay.gapsOf(kinds.get(kind)).toList();
+        FindingKind rule = kinds.get(kind);
+        List<String> gaps =
+            Stream.concat(replay.missingFor(rule).stream(), replay.limitsOf(List.of(rule)))
+                .toList();
         gaps.forEach(each -> failures.add(kind + " was not tested: " + each));
         if (gaps.isEmpty() && firing.contains(kind)) {
           failures.add(

@@ -231,6 +231,9 @@ final class FamilyCommandsTest {
       unique: dht.key, attribute: kind, is: a | 1 | no span probe with a value of dht.key
       attribute: size, above: 9               | 1 | no span probe with a value of size
       attribute: error.type, is: timeout      | 0 |
+      attribute: dht.reslt, is: found         | 1 | no dht.reslt; did you mean dht.result?
+      event: exception                        | 0 |
+      event: retired                          | 1 | no retired; did you mean retried?
       """)
   void aRuleThatHasComparedNothingIsNotTested(String evidence, int exitCode, String error)
       throws IOException {
@@ -241,7 +244,10 @@ final class FamilyCommandsTest {
             "findings",
             "--diagnosis-settings=" + file("settings.yaml", rule.formatted(evidence)),
             "--expect-no=own",
-            file("spans.json", lookup(0, 5, "found").replace("dht.lookup", "probe")));
+            file(
+                "spans.json",
+                lookup(0, 5, "found")
+                    .replace("dht.lookup\"", "probe\", \"events\": [{\"name\": \"retried\"}]")));
 
     assertThat(output.exitCode()).as(output.text()).isEqualTo(exitCode);
     assertThat(output.err()).contains(error == null ? "" : error);
@@ -256,6 +262,15 @@ final class FamilyCommandsTest {
         .replace("dht.result", "raft.state.hash")
         .replace("dht.key", "raft.commit.index")
         .replace("\"stringValue\": \"key-7\"", "\"intValue\": " + index);
+  }
+
+  @Test
+  void lintNamesAnInvariantThatHadNoValue() throws IOException {
+    CommandOutput lint = CommandOutput.of("lint", file("spans.json", commit(0, 1, 5, "")));
+
+    assertThat(lint.out().lines().filter(line -> line.startsWith("Not checked")))
+        .containsExactly(
+            "Not checked: diverged-replica: the files have no span raft.commit with a value of raft.state.hash and raft.commit.index");
   }
 
   @Test

@@ -255,6 +255,20 @@ final class InvariantCheckersTest {
         "two-leaders");
   }
 
+  @Test
+  void onRestartsJustBeforeTheEnd() {
+    assertBothAreRight(
+        run -> {
+          Group group = new Group(run);
+          group.reportAll(20);
+          run.restart("n3");
+          group.terms.put("n3", run.violates("term-regression") ? 1 : group.term);
+          group.reportAll(2);
+        },
+        spans -> spans.raft().satisfiesInvariants(),
+        "term-regression");
+  }
+
   /** Only n1 creates blocks, and only its followers report their heights. */
   private static void grow(Run run, int seconds, int[] height, boolean doesLag) {
     int stuckAt = height[0];

@@ -53,11 +53,9 @@ public final class Replay {
     return spans.size();
   }
 
-  /** Why a fault of this kind may have no finding, in sentences. Call it after {@link #run}. */
-  public Stream<String> gapsOf(FindingKind kind) {
-    return Stream.concat(
-        RuleInputs.missingIn(spans, kind).map(it -> "the files have no " + it).stream(),
-        limitsOf(List.of(kind)));
+  /** What the spans lack to test a kind's rule, as a sentence. */
+  public Optional<String> missingFor(FindingKind kind) {
+    return RuleInputs.missingIn(spans, kind).map(it -> "the files have no " + it);
   }
 
   /** What was read, but not compared by the rules of these kinds. Call it after {@link #run}. */

@@ -486,9 +486,8 @@ final class Rules {
     return requests.profiles();
   }
 
-  /** Adds the last requests of a recording to the profiles. */
   public void finish(long now) {
-    rules.guard("requests").run(() -> requests.finish(now), now);
+    rules.forEach(rule -> rule.finish(now), now);
   }
 
   /** Returns the services with their baselines. */

@@ -10,7 +10,9 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks the families' invariants in recorded spans, with the backend's own rules. */
@@ -20,6 +22,7 @@ final class RecordedInvariants {
   private final Families families;
   private final List<FindingKind> kinds;
   private final List<String> spanNames;
+  private final Set<String> seen = new HashSet<>();
   private final Replay replay;
 
   RecordedInvariants(Families families) {
@@ -42,8 +45,16 @@ final class RecordedInvariants {
 
   void add(Span span) {
     if (spanNames.stream().anyMatch(each -> Wildcards.matches(each, span.name()))) {
+      seen.add(span.name());
       replay.add(families.withOutcomeStatus(span));
     }
+  }
+
+  /** The invariants whose spans have no value to compare. Optional attributes are no problem. */
+  Stream<String> notChecked() {
+    return kinds.stream()
+        .filter(kind -> kind.evidence().stream().anyMatch(it -> seen.contains(it.span())))
+        .flatMap(kind -> replay.missingFor(kind).map(it -> kind.name() + ": " + it).stream());
   }
 
   /** The violations, and the invariants that could not be checked. Call it once. */

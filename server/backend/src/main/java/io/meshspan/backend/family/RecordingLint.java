@@ -45,6 +45,10 @@ public final class RecordingLint {
             .build());
   }
 
+  public Stream<String> invariantsNotChecked() {
+    return invariants.notChecked();
+  }
+
   /** Call it once, after the last span. */
   public LintReport finish() {
     ClockOffsets offsets =

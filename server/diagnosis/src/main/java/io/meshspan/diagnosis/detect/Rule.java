@@ -58,6 +58,9 @@ public interface Rule {
   /** Reports faults, and answers for its open findings. Called twice a second. */
   default void evaluate(long now) {}
 
+  /** Called once after the last span of a recording, when no late span can follow. */
+  default void finish(long now) {}
+
   /** What keeps it from firing, and has a sentence of its own. */
   default Stream<BlindSpot> blindSpots() {
     return Stream.empty();

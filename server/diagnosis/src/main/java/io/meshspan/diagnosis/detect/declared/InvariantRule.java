@@ -259,6 +259,13 @@ public final class InvariantRule implements SpanRule {
     reporter.verify(kind.name(), open -> healthOf(open, now), now);
   }
 
+  @Override
+  public void finish(long now) {
+    if (comparison instanceof RisingValues) {
+      violations.report(comparison.violations(now + RisingValues.RESTART_CONFIRMED_AFTER), now);
+    }
+  }
+
   private Health healthOf(FindingReport open, long now) {
     List<Claim> claims = claimsOf(open);
     if (claims.isEmpty()) {

@@ -100,7 +100,16 @@ public final class OwnRules implements Rule {
 
   @Override
   public void accept(FindingReport accepted, long now) {
-    byKind.values().forEach(it -> it.comparisons().forEach(each -> each.accept(accepted, now)));
+    comparing().forEach(each -> each.accept(accepted, now));
+  }
+
+  @Override
+  public void finish(long now) {
+    comparing().forEach(each -> each.finish(now));
+  }
+
+  private Stream<SpanRule> comparing() {
+    return byKind.values().stream().flatMap(each -> each.comparisons().stream());
   }
 
   /** Evaluates the evidence that compares spans, which must wait while spans are delayed. */
@@ -113,14 +122,12 @@ public final class OwnRules implements Rule {
 
       @Override
       public void evaluate(long now) {
-        byKind.values().forEach(it -> it.comparisons().forEach(each -> each.evaluate(now)));
+        comparing().forEach(each -> each.evaluate(now));
       }
 
       @Override
       public Stream<BlindSpot> blindSpots() {
-        return byKind.values().stream()
-            .flatMap(each -> each.comparisons().stream())
-            .flatMap(Rule::blindSpots);
+        return comparing().flatMap(Rule::blindSpots);
       }
     };
   }

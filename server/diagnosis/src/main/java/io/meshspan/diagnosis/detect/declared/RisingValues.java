@@ -17,7 +17,7 @@ import java.util.Map;
 /** Checks {@code never_decreases}. It compares only the spans of one node, by that node's clock. */
 final class RisingValues implements Comparison {
   /** If a node's old process still runs, its next spans arrive within two batches. */
-  private static final long RESTART_CONFIRMED_AFTER = 10 * SECOND;
+  static final long RESTART_CONFIRMED_AFTER = 10 * SECOND;
 
   /** Late spans may show for this long that the group has outlived the restart. */
   private static final long CONFIRMATION = MINUTE;

@@ -1,12 +1,17 @@
 package io.meshspan.diagnosis.detect.declared;
 
 import io.meshspan.conventions.rule.Wildcards;
+import io.meshspan.conventions.yaml.Spelling;
 import io.meshspan.diagnosis.coverage.BlindSpot;
+import io.meshspan.diagnosis.finding.Condition;
 import io.meshspan.diagnosis.finding.Evidence;
 import io.meshspan.diagnosis.finding.FindingKind;
+import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Decides whether a recording has tested a rule, so that "no finding" means "no fault". */
@@ -27,7 +32,10 @@ public final class RuleInputs {
               .filter(it -> entry.hasKindOf(it) && Wildcards.matches(entry.span(), it.name()))
               .map(it -> new SpanReport(entry, it, List.of(), null, 0))
               .toList();
-      if (reports.stream()
+      Optional<String> typo = typoIn(entry, reports);
+      if (typo.isPresent()) {
+        return typo;
+      } else if (reports.stream()
           .filter(it -> entry.invariant().isEmpty() || entry.test(it::get, kind.limits()))
           .anyMatch(
               it -> names.stream().noneMatch(name -> SpanReport.text(it.get(name)).isEmpty()))) {
@@ -40,6 +48,29 @@ public final class RuleInputs {
       }
     }
     return isTested ? Optional.empty() : Optional.of(missing);
+  }
+
+  /** A name that the spans lack is taken for a typo if they have a similar one. */
+  private static Optional<String> typoIn(Evidence entry, List<SpanReport> reports) {
+    Set<String> seen = new TreeSet<>();
+    for (SpanReport each : reports) {
+      each.span().attributes().forEach(it -> seen.add(it.key()));
+      each.span().resource().attributes().forEach(it -> seen.add(it.key()));
+      for (Event event : each.span().events()) {
+        seen.add(event.name());
+        event.attributes().forEach(it -> seen.add(it.key()));
+      }
+    }
+    Stream<Condition> conditions =
+        Stream.concat(Stream.of(entry.condition()), entry.and().stream());
+    return Stream.concat(Stream.of(entry.event()), conditions.map(Condition::attribute))
+        .filter(name -> !seen.contains(name) && !List.of("", "status", "duration").contains(name))
+        .flatMap(
+            name ->
+                Spelling.nearest(name, seen)
+                    .map(it -> name + "; did you mean " + it + "?")
+                    .stream())
+        .findFirst();
   }
 
   /** Healthy spans may lack an event, and an attribute that is only matched with a text. */

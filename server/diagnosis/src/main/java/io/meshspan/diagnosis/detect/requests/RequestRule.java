@@ -148,6 +148,7 @@ public final class RequestRule implements Rule {
     return profiles;
   }
 
+  @Override
   public void finish(long now) {
     requests.finish(now);
   }
