@@ -19,10 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The JSON of a diagnosis as text for a terminal. That of an older backend has fewer fields. */
+/** The JSON of a diagnosis as text for a terminal. */
 public final class FindingText {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
@@ -76,12 +75,12 @@ public final class FindingText {
     List<List<JsonNode>> ended = incidents.subList(open.size(), incidents.size());
     List<String> lines = new ArrayList<>();
     for (List<JsonNode> each : detail == Detail.ALL ? incidents : open) {
-      lines.add(describe(each, text -> detail == Detail.ALL ? text.of(each) : text.summary()));
+      lines.add(detail == Detail.ALL ? textOf(each).of(each) : textOf(each).summary());
       lines.add("");
     }
     if (detail == Detail.SUMMARY && !ended.isEmpty()) {
       int shown = selection.since().isPresent() ? ended.size() : Math.min(MAX_ENDED, ended.size());
-      ended.subList(0, shown).forEach(each -> lines.add(describe(each, IncidentText::line)));
+      ended.subList(0, shown).forEach(each -> lines.add(textOf(each).line()));
       if (shown < ended.size()) {
         lines.add("and " + (ended.size() - shown) + " older; --since lists all from a time on");
       }
@@ -103,11 +102,8 @@ public final class FindingText {
     return String.join(System.lineSeparator(), lines);
   }
 
-  private String describe(List<JsonNode> incident, Function<IncidentText, String> how) {
-    JsonNode root = rootOf(incident);
-    return IncidentText.isRoot(root)
-        ? how.apply(new IncidentText(this, clock, page, root, isSilenced(incident)))
-        : incident.stream().map(this::of).collect(Collectors.joining(System.lineSeparator()));
+  private IncidentText textOf(List<JsonNode> incident) {
+    return new IncidentText(this, clock, page, rootOf(incident), isSilenced(incident));
   }
 
   /** The finding with the incident's fields; any if there is none. */
@@ -249,9 +245,7 @@ public final class FindingText {
     return Printable.line(finding.path("title").asText() + ": " + String.join(", ", subjects));
   }
 
-  /**
-   * The state of an open incident, from its fields. An older backend has no {@code noDataSince}.
-   */
+  /** The state of an open incident, from its fields. */
   static String openSince(JsonNode state, JsonNode since, JsonNode noDataSince, Clock clock) {
     return "open since "
         + time(since, clock)

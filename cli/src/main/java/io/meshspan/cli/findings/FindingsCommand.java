@@ -157,10 +157,6 @@ public final class FindingsCommand implements Callable<Integer> {
   }
 
   private void checkCluster(JsonNode summary) {
-    if (cluster.name().isPresent() && !summary.has("meshes")) {
-      throw new UserErrorException(
-          "--cluster: the backend is too old to tell clusters apart; upgrade it");
-    }
     Optional<String> problem = ClusterOption.problemIn(summary);
     if (problem.isPresent()) {
       throw new UserErrorException(problem.get());

@@ -40,7 +40,7 @@ final class IncidentText {
     this.link = page.map(url -> link(url, root.path("incident")));
   }
 
-  /** Whether a finding has its incident's fields. None from an older backend has. */
+  /** Whether a finding has its incident's fields. */
   static boolean isRoot(JsonNode finding) {
     return finding.has("rootCause");
   }

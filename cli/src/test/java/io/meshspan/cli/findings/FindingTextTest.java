@@ -131,13 +131,11 @@ final class FindingTextTest {
 
   @Test
   void evidenceIsLabelledAndCannotSteerTheTerminal() {
-    finding(1, null)
-        .withArray("notes")
-        .addObject()
-        .put("type", "evidence")
-        .put("sentence", "a\u001b[2J\nb");
+    ObjectNode finding = finding(1, null);
+    finding.withArray("notes").addObject().put("type", "evidence").put("sentence", "a\u001b[2J\nb");
 
-    assertThat(lines()).contains("  Evidence: a\\u001b[2J b");
+    assertThat(new FindingText(summary, Clock.systemUTC(), Optional.empty()).of(finding).lines())
+        .contains("  Evidence: a\\u001b[2J b");
   }
 
   @Test
