@@ -5,7 +5,7 @@ import {localName, namedMesh, nodePath} from './meshes.js';
 import {isOfRing, ringStateOf} from './rings.js';
 import {pathTo, servicePath, tracePath} from './route.js';
 import {affectedNodes, servicesOf} from './service-findings.js';
-import {epochNanos, groups, last} from './sums.js';
+import {epochNanos, groups} from './sums.js';
 
 /** @typedef {import('./incidents.js').Finding} Finding */
 
@@ -44,18 +44,18 @@ export const goneNodes = open =>
   open.filter(({kind}) => GONE.includes(kind)).flatMap(({about}) => about.flatMap(({names}) => names));
 
 /**
- * The nodes whose value no majority has, in the latest violation of an invariant. Each of its nodes has a criterion
- * "TIME KEY IS-SHARED VALUE".
+ * The nodes outside the largest side, in the latest violation of an invariant; all, if no side is the largest.
+ * Each of its nodes has a criterion "TIME KEY IS-SHARED VALUE".
  * @param {Finding} finding
  */
 export function outvotedIn({criteria = [], mesh}) {
-  const claims = criteria.flatMap(({node, value = ''}) => {
-    const [, time, side] = value.match(/^(\d+) \S+ (?:true|false) (.*)/s) ?? [];
-    return time ? {node: localName(node, mesh), time, side} : [];
+  const claims = criteria.flatMap(({node, value: text = ''}) => {
+    const [, time, value] = text.match(/^(\d+) \S+ (?:true|false) (.*)/s) ?? [];
+    return time ? {node: localName(node, mesh), at: Number(time), value} : [];
   });
-  const latest = claims.filter(({time}) => time === last(claims).time);
-  const sides = [...groups(latest, claim => claim.side).values()];
-  return sides.flatMap(side => (2 * side.length > latest.length ? [] : side.map(claim => claim.node)));
+  const latest = claims.filter(({at}) => claims.every(other => other.at <= at));
+  const sides = [...groups(latest, claim => claim.value).values()].sort((a, b) => b.length - a.length);
+  return sides.slice(sides[0]?.length > (sides[1]?.length ?? 0) ? 1 : 0).flat();
 }
 
 /** The kinds that the view of their family does not show. */

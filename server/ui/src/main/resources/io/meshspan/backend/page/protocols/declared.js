@@ -63,7 +63,10 @@ export function declaredView(family, registry) {
 }
 
 /** @param {import('../model/incidents.js').Finding} finding */
-const onOutvoted = finding => ({...finding, subjects: [...finding.subjects, ...outvotedIn(finding)]});
+const onOutvoted = finding => ({
+  ...finding,
+  subjects: [...finding.subjects, ...outvotedIn(finding).map(claim => claim.node)],
+});
 
 /** @param {Cell[]} cells */
 const spanCount = cells => sum(cells, cell => cell.count);

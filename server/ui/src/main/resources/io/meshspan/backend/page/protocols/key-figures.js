@@ -64,4 +64,11 @@ export const culprits = (label, names, tone, note) =>
 export const violations = frame =>
   frame.findings
     .filter(finding => isOpenAt(finding, endOf(frame)) && outvotedIn(finding).length > 0)
-    .map(finding => culprits(finding.title, outvotedIn(finding), 'bad', 'not in the majority'));
+    .map(finding =>
+      culprits(
+        finding.title,
+        outvotedIn(finding).map(claim => claim.node),
+        'bad',
+        'not in the majority',
+      ),
+    );

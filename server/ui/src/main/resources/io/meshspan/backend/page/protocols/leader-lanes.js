@@ -3,10 +3,10 @@
 import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
 import {localName} from '../model/meshes.js';
+import {outvotedIn} from '../model/protocols.js';
 import {tracePath} from '../model/route.js';
 import {stylesOf} from '../model/series-colors.js';
 import {byName, counted, groups, millis} from '../model/sums.js';
-import {newestOf} from './key-figures.js';
 
 /**
  * @typedef {{node: string, silent: boolean, lag: number, periods: any[], positions: any[]}} Member
@@ -125,20 +125,8 @@ const ofGroup = (findings, name, isOwn) =>
       : [];
   });
 
-/**
- * The sides whose state differs from that of most replicas; all sides, if none is the largest.
- * A criterion's value has a time, an index, a flag and the hash. The newest are of one conflict.
- * @param {import('../model/incidents.js').Finding} finding
- */
-export function divergedIn({kind, criteria = [], mesh}) {
-  const claims = (kind === 'diverged-replica' ? criteria : []).map(({node, value = ''}) => {
-    const [at, , , ...hash] = value.split(' ');
-    return {node: localName(node, mesh), at: Number(at), hash: hash.join(' ')};
-  });
-  const newest = claims.filter(({at}) => at === newestOf(claims));
-  const sides = [...groups(newest, claim => claim.hash).values()].sort((a, b) => b.length - a.length);
-  return sides.slice(sides[0]?.length > sides[1]?.length ? 1 : 0).flat();
-}
+/** @param {import('../model/incidents.js').Finding} finding */
+export const divergedIn = finding => (finding.kind === 'diverged-replica' ? outvotedIn(finding) : []);
 
 /** @param {import('../model/incidents.js').Finding} finding */
 function onCulprits(finding) {

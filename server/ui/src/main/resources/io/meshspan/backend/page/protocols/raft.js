@@ -224,7 +224,7 @@ function figures(all, members, frame, term) {
         only.sides.map(side => side.leader),
         'bad',
       ),
-    ...[...groups(open.flatMap(divergedIn), claim => claim.hash)].map(([hash, side]) =>
+    ...[...groups(open.flatMap(divergedIn), claim => claim.value)].map(([hash, side]) =>
       culprits(
         'Diverged',
         side.map(claim => claim.node),
