@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The most used routes of each service, such as {@code GET /users/{name}}. Thread-safe. */
 final class Routes {
   /** Replaces a segment that has many values. Never the first: scanners try thousands there. */
   static final String NAME = "{name}";
+
+  /** Resources follow such a prefix, as they do the root, however many there are. */
+  private static final Pattern BASE_PATH = Pattern.compile("(?i)(.*/)(api|rest|v\\d+)/");
 
   private static final int MAX_VALUES = 50;
   private static final int MAX_OF_SERVICE = 200;
@@ -85,7 +89,9 @@ final class Routes {
               .map(it -> pathOf(it.getKey()).substring(prefix.length()).split("/", 2)[0])
               .distinct()
               .count();
-      if (values > MAX_VALUES && known.collections.add(prefix)) {
+      if (values > MAX_VALUES
+          && !BASE_PATH.matcher(prefix).matches()
+          && known.collections.add(prefix)) {
         size += 1 - known.routes.size();
         known.routes.keySet().removeIf(it -> isBelow(it, prefix));
         known.candidates.clear();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OperationNamesTest {
   private final OperationNames names = new OperationNames();
@@ -97,5 +98,11 @@ final class OperationNamesTest {
   void aLongNameIsCutBetweenCharacters() {
     assertThat(OperationNames.withoutIds("a" + "😀".repeat(200)))
         .isEqualTo("a" + "😀".repeat(99) + "…");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/api/", "/api/v2/", "/shop/REST/"})
+  void theResourcesOfALargeApiAreNoNames(String base) {
+    assertThat(words(80).map(word -> get(base + word))).doesNotHaveDuplicates();
   }
 }
