@@ -192,6 +192,23 @@ class ViewStatePageTest {
   }
 
   @Test
+  void anUpdateThatWasOnItsWayWhenAllSpansStoppedLeavesNobodyBehind() {
+    for (List<String> reached : List.of(NODES, NODES.subList(0, 3))) {
+      TraceScript trace = trace();
+      for (String node : reached) {
+        span(trace, 5 - reached.size(), node, node.equals("a") ? "crdt.broadcast" : "crdt.merge")
+            .with("crdt.key", "carts");
+        span(trace, 1, node, "crdt.status").with("crdt.key", "carts");
+      }
+      page.sends(trace);
+    }
+
+    open("crdt", 0, 60, "");
+
+    person.sees("Replicas behind none");
+  }
+
+  @Test
   void aSilentReplicaIsBehindAfterManyUpdatesAndUnderAFilter() {
     for (int i = 0; i < 250; i++) {
       TraceScript trace = trace();

@@ -9,7 +9,7 @@ import {pathTo} from '../model/route.js';
 import {counted, groups, last} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {asLanes, asTable} from './drawings.js';
-import {culprits, endOf, keyFigures, listed} from './key-figures.js';
+import {culprits, endOf, keyFigures, listed, newestOf} from './key-figures.js';
 
 /**
  * @typedef {import('../model/sums.js').Cell} Cell
@@ -47,13 +47,16 @@ const hrefOf = ({origin}) => pathTo(`/trace/${origin.trace}`, {view: 'nodes'});
 /** @param {Record<'chosen' | 'recent', Span[]> & Record<'replicas' | 'statuses' | 'merges', Cell[]>} data @returns {Panel[]} */
 export function panels({chosen, recent, replicas, statuses, merges}) {
   const all = updatesOf(recent, replicas);
+  // If the statuses stop too, the merges of the last updates may be missing only from the data.
+  const lagIn = (/** @type {import('../charts/frame.js').Frame} */ frame) =>
+    overdue(all, statuses.length > 0 ? newestOf([...recent, ...statuses]) : endOf(frame));
   const shown = new Set(chosen.map(span => span.href));
   const updates = all.filter(({origin}) => shown.has(origin.href));
   const complete = updates.filter(({reached, missing}) => reached.length > 0 && missing.length === 0);
   const delays = complete.map(({reached}) => last(reached).delay).sort((a, b) => a - b);
   return [
     keyFigures(['recent', 'replicas'], statuses, frame => {
-      const {gaps, stuck} = overdue(all, endOf(frame));
+      const {gaps, stuck} = lagIn(frame);
       const keys = disputesIn(frame)
         .filter(each => isOpenAt(each, endOf(frame)))
         .map(keyOf);
@@ -87,7 +90,7 @@ export function panels({chosen, recent, replicas, statuses, merges}) {
       source: 'recent',
       isSummary: true,
       draw(frame, title) {
-        const {gaps} = overdue(all, endOf(frame));
+        const {gaps} = lagIn(frame);
         return table(
           title,
           ['Replica', 'Since', 'Missing updates', 'From', 'Keys'],
