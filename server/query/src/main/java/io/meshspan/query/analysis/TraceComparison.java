@@ -122,7 +122,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
     /** Lists of values, whose length differs from call to call. */
     private static final Pattern LIST = Pattern.compile("\\?, ?[?, $]*\\?");
 
-    public static Operation of(Span span) {
+    public static Operation of(Span span, OperationNames names) {
       String database =
           CallTarget.of(span)
               .filter(target -> target.type() == CallTarget.Type.DATABASE)
@@ -139,10 +139,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
               .matcher(text.substring(0, Math.min(text.length(), MAX_STATEMENT)))
               .replaceAll("?");
       return new Operation(
-          OperationNames.withoutIds(span.name()),
-          span.kind(),
-          database,
-          LIST.matcher(text).replaceAll("?"));
+          names.of(span), span.kind(), database, LIST.matcher(text).replaceAll("?"));
     }
   }
 
@@ -166,8 +163,8 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
         NodeNames.of(
             queries, Stream.concat(first.spans().stream(), second.spans().stream()).toList());
     Branch top = new Branch(-1, new Operation("", SpanKind.UNSPECIFIED, "", ""));
-    add(first, top, Branch::first);
-    add(second, top, Branch::second);
+    add(first, top, Branch::first, queries.operationNames());
+    add(second, top, Branch::second, queries.operationNames());
     List<Row> rows = new ArrayList<>();
     Deque<Iterator<Branch>> open = new ArrayDeque<>(List.of(top.below().values().iterator()));
     while (!open.isEmpty() && rows.size() <= MAX_ROWS) {
@@ -186,7 +183,8 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
         rows.size() > MAX_ROWS);
   }
 
-  private static void add(Trace trace, Branch top, Function<Branch, List<Span>> side) {
+  private static void add(
+      Trace trace, Branch top, Function<Branch, List<Span>> side, OperationNames names) {
     TraceTree tree = new TraceTree(SharedSpanIds.separate(trace));
     Branch[] branches = new Branch[tree.size()];
     for (int i : tree.preOrder()) {
@@ -200,7 +198,8 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
           parent
               .below()
               .computeIfAbsent(
-                  Operation.of(span), operation -> new Branch(parent.depth() + 1, operation));
+                  Operation.of(span, names),
+                  operation -> new Branch(parent.depth() + 1, operation));
       side.apply(branches[i]).add(span);
     }
   }

@@ -1,5 +1,6 @@
 package io.meshspan.query.heatmap;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.TraceSummary;
@@ -82,14 +83,15 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
 
   /** The other traces of the same request that have the fewest errors, oldest first. */
   private static List<Candidate> sample(MatchingSpans spans, Trace of) {
-    Set<Operation> steps = stepsOf(of);
+    OperationNames names = spans.queries().operationNames();
+    Set<Operation> steps = stepsOf(of, names);
     List<Candidate> found = new ArrayList<>();
     TraceSample read =
         TraceSample.read(
             spans,
             (trace, matching) -> {
               Span first = TraceSummary.first(trace);
-              double distance = distance(steps, stepsOf(trace));
+              double distance = distance(steps, stepsOf(trace, names));
               if (!trace.id().equals(of.id())
                   && matching.contains(first)
                   && distance <= MAX_DISTANCE) {
@@ -111,11 +113,11 @@ public record Baseline(TraceId traceId, int traceCount, long errorCount, boolean
     return found;
   }
 
-  private static Set<Operation> stepsOf(Trace trace) {
-    Operation request = Operation.of(TraceSummary.first(trace));
+  private static Set<Operation> stepsOf(Trace trace, OperationNames names) {
+    Operation request = Operation.of(TraceSummary.first(trace), names);
     return trace.spans().stream()
         .filter(span -> !SpanFacts.isReport(span.name())) // the agent adds them to slow traces
-        .map(Operation::of)
+        .map(span -> Operation.of(span, names))
         .filter(each -> !each.equals(request))
         .collect(Collectors.toSet());
   }

@@ -205,7 +205,11 @@ public final class GroupTimeline {
     if (leader.equals(group.nameOf(span.node()))) {
       state = isStalled ? State.STALLED : State.LEADER;
     } else if (leader.isEmpty() && report.isPeriodic()) {
-      state = group.state.leader(any -> true).isPresent() ? State.LOST_LEADER : State.NO_LEADER;
+      boolean isJustElected =
+          group.state.lastClaim().filter(it -> now - it.since() < IN_FLIGHT).isPresent();
+      boolean isWaiting = before != null && before.state() == State.NO_LEADER && isJustElected;
+      boolean hasLeader = group.state.leader(any -> true).isPresent();
+      state = hasLeader && !isWaiting ? State.LOST_LEADER : State.NO_LEADER;
     } else {
       state = report.role() == Role.OBSERVER ? State.OBSERVER : State.FOLLOWER;
     }

@@ -2,6 +2,7 @@ package io.meshspan.query.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.model.requests.OperationNames;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.TraceComparison.Operation;
 import io.meshspan.store.SpanStore;
@@ -10,6 +11,7 @@ import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
@@ -37,7 +39,7 @@ final class TraceComparisonTest {
             .attributes(List.of(Attribute.of(key, text)))
             .build();
 
-    assertThat(Operation.of(span).statement()).isEqualTo(expected);
+    assertThat(Operation.of(span, new OperationNames()).statement()).isEqualTo(expected);
   }
 
   @Test
@@ -61,6 +63,17 @@ final class TraceComparisonTest {
   void namesThatDifferOnlyInIdsAreOneOperation() {
     Span span = Span.builder(new TraceId(1, 1), new SpanId(1), "GET /orders/17").build();
 
-    assertThat(Operation.of(span).name()).isEqualTo("GET /orders/{id}");
+    assertThat(Operation.of(span, new OperationNames()).name()).isEqualTo("GET /orders/{id}");
+  }
+
+  @Test
+  void aServerSpanWithoutARouteIsNamedByItsPath() {
+    Span span =
+        Span.builder(new TraceId(1, 1), new SpanId(1), "POST")
+            .kind(SpanKind.SERVER)
+            .attributes(List.of(Attribute.of("url.path", "/carts/17")))
+            .build();
+
+    assertThat(Operation.of(span, new OperationNames()).name()).isEqualTo("POST /carts/{id}");
   }
 }

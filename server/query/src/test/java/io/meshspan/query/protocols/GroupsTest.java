@@ -223,6 +223,22 @@ final class GroupsTest {
   }
 
   @Test
+  void aVoterThatHasNotYetHeardOfTheWinnerHasLostNoLeader() {
+    add(9, 0, Activity.STATUS, "raft.role=candidate raft.term=1");
+    add(10, 0, Activity.STATUS, "raft.role=leader raft.term=1 raft.leader.id=n0");
+    add(13, 0, Activity.STATUS, "raft.role=leader raft.term=1 raft.leader.id=n0");
+    add(10.05, 2, Activity.STATUS, "raft.role=follower raft.term=1 raft.leader.id=n0");
+    for (double second : List.of(9.1, 10.1, 13.1)) {
+      add(second, 1, Activity.STATUS, "raft.role=candidate raft.term=1");
+    }
+
+    Groups.Group group = groups(9, 14, "").get(0);
+
+    assertThat(statesAt(group, 10.5)).contains("n0 LEADER", "n1 NO_LEADER");
+    assertThat(statesAt(group, 13.5)).contains("n0 LEADER", "n1 LOST_LEADER");
+  }
+
+  @Test
   void anIdleGroupWithoutStatusesKeepsItsLeader() {
     add(1, 0, Activity.ELECTION, "raft.election.outcome=won raft.term=2");
 
