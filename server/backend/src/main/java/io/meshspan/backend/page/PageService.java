@@ -4,7 +4,6 @@ import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
-import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.ServerCacheControl;
 import com.linecorp.armeria.server.HttpService;
@@ -84,8 +83,12 @@ public final class PageService implements HttpService {
       return respond(ctx, request, "index " + view.orElse(""), () -> indexOf(view));
     }
     if (!files.containsKey(path) && assets.resource(path).isEmpty()) {
-      return HttpResponse.of(
-          HttpStatus.NOT_FOUND, MediaType.PLAIN_TEXT_UTF_8, "There is no such page.");
+      // During an upgrade another backend has the file, so no cache may keep this answer.
+      return HttpResponse.builder()
+          .notFound()
+          .header(HttpHeaderNames.CACHE_CONTROL, "no-store")
+          .content(MediaType.PLAIN_TEXT_UTF_8, "There is no such page.")
+          .build();
     }
     return respond(ctx, request, path, () -> fileAt(path));
   }

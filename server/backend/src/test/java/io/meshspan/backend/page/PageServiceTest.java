@@ -108,6 +108,14 @@ class PageServiceTest {
   }
 
   @Test
+  void noCacheKeepsThatAScriptOfAnotherVersionIsMissing() throws Exception {
+    var response = get("/lib/abcdef01/page/app.js");
+
+    assertThat(response.statusCode()).isEqualTo(404);
+    assertThat(response.headers().firstValue("cache-control")).contains("no-store");
+  }
+
+  @Test
   void aBrowserGetsThePageWhereverAViewMayBeAndOthersAreToldThatThereIsNone() throws Exception {
     HttpRequest.Builder browser = request("/nowhere").header("accept", "text/html,*/*;q=0.8");
     assertThat(CLIENT.send(browser.build(), HttpResponse.BodyHandlers.ofString()).body())
