@@ -7,6 +7,7 @@ import io.meshspan.backend.page.LogsLink;
 import io.meshspan.backend.page.TraceLink;
 import io.meshspan.backend.sampling.SamplingStrategies;
 import io.meshspan.cli.common.PortOffset;
+import io.meshspan.cli.common.TrustedCertificates;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.findings.SettingsOption;
@@ -15,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.HttpsURLConnection;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,6 +54,14 @@ public final class BackendOptions {
               + " optionally {start} and {end}. The web UI offers it at traces, spans and nodes. Repeatable.")
   private List<String> logsLinks = new ArrayList<>();
 
+  @Option(
+      names = "--outbound-ca-cert",
+      paramLabel = "FILE",
+      description =
+          "CA certificates in PEM to trust besides the JDK's, for the webhook, Alertmanager, the"
+              + " language model and --sso-keys.")
+  private Path outboundCaCertificates;
+
   @Mixin private SettingsOption diagnosisSettings;
   @Mixin private FamiliesOption families;
 
@@ -76,6 +86,13 @@ public final class BackendOptions {
   }
 
   public BackendConfig config(Ports ports) {
+    if (outboundCaCertificates != null) {
+      HttpsURLConnection.setDefaultSSLSocketFactory(
+          TrustedCertificates.read("--outbound-ca-cert", outboundCaCertificates, spec.commandLine())
+              .withJdkCertificates()
+              .context()
+              .getSocketFactory());
+    }
     Families known = families.read();
     BackendConfig config =
         BackendConfig.on(ports)

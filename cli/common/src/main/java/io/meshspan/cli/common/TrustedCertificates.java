@@ -13,8 +13,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -46,6 +48,26 @@ public record TrustedCertificates(TrustManagerFactory managers) {
     } catch (GeneralSecurityException e) {
       throw new ParameterException(
           command, option + ": " + file + " contains no certificate in PEM");
+    }
+  }
+
+  /** Returns these certificates together with those that the JDK trusts. */
+  public TrustedCertificates withJdkCertificates() {
+    try {
+      TrustManagerFactory trust = TrustManagerFactory.getInstance(managers.getAlgorithm());
+      trust.init((KeyStore) null);
+      KeyStore both = KeyStore.getInstance(KeyStore.getDefaultType());
+      both.load(null, null);
+      for (TrustManagerFactory from : List.of(trust, managers)) {
+        for (Certificate each :
+            ((X509TrustManager) from.getTrustManagers()[0]).getAcceptedIssuers()) {
+          both.setCertificateEntry("certificate-" + both.size(), each);
+        }
+      }
+      trust.init(both);
+      return new TrustedCertificates(trust);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new UserErrorException("the JDK's trust store cannot be read: " + e.getMessage(), e);
     }
   }
 
