@@ -172,7 +172,7 @@ final class AlertOptions {
     return target;
   }
 
-  private static String expand(String text, Map<String, String> environment) {
+  static String expand(String text, Map<String, String> environment) {
     return VARIABLE
         .matcher(text)
         .replaceAll(

@@ -102,7 +102,7 @@ public final class BackendOptions {
             .withLogsLinks(logsLinks())
             .withFamilies(known, diagnosisSettings.read(known.kinds()))
             .withAlerting(alertOptions.config(System.getenv()))
-            .withModel(modelOptions.model());
+            .withModel(modelOptions.model(System.getenv()));
     return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
   }
 

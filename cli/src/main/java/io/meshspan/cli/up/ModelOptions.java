@@ -6,7 +6,12 @@ import io.meshspan.backend.alerting.AlertTarget;
 import io.meshspan.backend.changes.LanguageModel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -16,6 +21,9 @@ import picocli.CommandLine.Spec;
 final class ModelOptions {
   /** At about 1,500 tokens each, this costs cents an hour at a hosted model. */
   private static final int DEFAULT_REQUESTS = 20;
+
+  /** The answer needs about 150. The rest is for reasoning. */
+  private static final int DEFAULT_TOKENS = 4_096;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -44,11 +52,22 @@ final class ModelOptions {
       description = "Maximum requests per hour (default: " + DEFAULT_REQUESTS + ").")
   private Integer requestsPerHour;
 
+  @Option(
+      names = "--model-max-tokens",
+      paramLabel = "N",
+      description =
+          "Maximum tokens of an answer and its reasoning (default: " + DEFAULT_TOKENS + ").")
+  private Integer maxTokens;
+
+  @Option(names = "--model-header", paramLabel = "HEADER", description = "As --webhook-header.")
+  private List<String> headers = new ArrayList<>();
+
   ModelOptions() {}
 
-  Optional<LanguageModel> model() {
+  Optional<LanguageModel> model(Map<String, String> environment) {
     if (endpoint == null) {
-      if (name != null || keyFile != null || requestsPerHour != null) {
+      if (!headers.isEmpty()
+          || Stream.of(name, keyFile, requestsPerHour, maxTokens).anyMatch(Objects::nonNull)) {
         throw invalid("a language model needs --model-endpoint URL; there is no default address");
       }
       return Optional.empty();
@@ -56,20 +75,30 @@ final class ModelOptions {
       throw invalid("--model-endpoint needs --model NAME");
     } else if (requestsPerHour != null && requestsPerHour < 1) {
       throw invalid("--model-requests-per-hour must be at least 1");
+    } else if (maxTokens != null && maxTokens < 1) {
+      throw invalid("--model-max-tokens must be at least 1");
     }
     AlertTarget target;
     try {
-      target = AlertTarget.of(endpoint);
+      target = AlertTarget.of(AlertOptions.expand(endpoint, environment));
     } catch (IllegalArgumentException e) {
       throw invalid(
           "--model-endpoint: "
               + e.getMessage().replace("alerts.example/hook", "models.example/v1"));
     }
+    try {
+      for (String each : headers) {
+        target = target.withHeader(AlertOptions.expand(each, environment));
+      }
+    } catch (IllegalArgumentException e) {
+      throw invalid("--model-header: " + e.getMessage());
+    }
     return Optional.of(
         new LanguageModel(
             keyFile == null ? target : withKey(target),
             name.strip(),
-            requestsPerHour == null ? DEFAULT_REQUESTS : requestsPerHour));
+            requestsPerHour == null ? DEFAULT_REQUESTS : requestsPerHour,
+            maxTokens == null ? DEFAULT_TOKENS : maxTokens));
   }
 
   private AlertTarget withKey(AlertTarget target) {
@@ -77,8 +106,10 @@ final class ModelOptions {
     try {
       String key =
           new String(SecretFile.readSecret(option, keyFile), StandardCharsets.UTF_8).strip();
-      if (!key.matches("[!-~]+")) {
-        throw invalid(option + ": " + keyFile + " must contain only the key, on one line");
+      // A key in Base64 may end with "=".
+      if (!key.matches("[!-~&&[^\"'=]]+=*")) {
+        throw invalid(
+            option + ": " + keyFile + " must contain only the key, without NAME= or quotes");
       }
       return target.withHeader("Authorization: Bearer " + key);
     } catch (AccessException e) {

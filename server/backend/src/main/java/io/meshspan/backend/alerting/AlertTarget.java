@@ -140,7 +140,7 @@ public final class AlertTarget {
     return new AlertTarget(scheme, hostAndPort, prefix + "/chat/completions", query, headers);
   }
 
-  /** A status, and the body if that is 200. */
+  /** A status, and the beginning of the body. */
   public record Response(int status, String body) {}
 
   /** Posts JSON, and returns the status. */
@@ -181,19 +181,20 @@ public final class AlertTarget {
         body.write(request);
       }
       int status = connection.getResponseCode();
-      boolean hasBody = status == 200 && maxBytes > 0;
-      return new Response(status, hasBody ? read(connection, timeout, maxBytes) : "");
+      if (maxBytes == 0) {
+        return new Response(status, "");
+      }
+      InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream();
+      return new Response(status, in == null ? "" : read(in, timeout, maxBytes));
     } finally {
       connection.disconnect();
     }
   }
 
-  private static String read(HttpURLConnection connection, Duration timeout, int maxBytes)
-      throws IOException {
+  private static String read(InputStream in, Duration timeout, int maxBytes) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     byte[] chunk = new byte[8192];
-    InputStream in = connection.getInputStream();
     for (int count; body.size() < maxBytes && (count = in.read(chunk)) >= 0; ) {
       if (System.nanoTime() - deadline > 0) {
         throw new SocketTimeoutException();
@@ -218,7 +219,7 @@ public final class AlertTarget {
       return "its host name is unknown";
     }
     if (e instanceof SSLException) {
-      return "TLS failed, perhaps as the JDK does not trust its certificate";
+      return "TLS failed (a private CA needs --outbound-ca-cert)";
     }
     if (e instanceof ConnectException) {
       return "no connection";

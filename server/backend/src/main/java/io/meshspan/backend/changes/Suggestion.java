@@ -22,11 +22,19 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
   private static final int MAX_TEXT = 500;
   private static final int MAX_LINES = 5;
 
-  /** Some models write their reasoning into the answer. */
-  private static final String END_OF_REASONING = "</think>";
+  /** The tags around reasoning in an answer. The first group matches those that end it. */
+  private static final Pattern REASONING_TAG =
+      Pattern.compile(
+          ("(?i)([<\\[◁](?:/|\\|end_)NAME|<channel\\|>|<\\|channel\\|>final<\\|message\\|>)"
+                  + "|[<\\[◁]\\|?NAME|<\\|channel\\|?>(?:thought|analysis)")
+              .replace(
+                  "NAME",
+                  "[\\w:]{0,16}(?:think|thought|reasoning|analysis|scratchpad)\\w{0,8}\\|?[>\\]▷]"));
 
   private static final Pattern FIELD =
-      Pattern.compile("(?im)^[\\s>*#-]{0,8}(root cause|next step|lines)[* ]{0,3}:[* ]{0,4}");
+      Pattern.compile(
+          "(?im)^[\\s>*#-]{0,8}(?:\\d[.)][* ]{0,4})?(?:(?:final|revised|corrected) )?"
+              + "(root cause|next step|lines)[* ]{0,3}:[* ]{0,4}");
 
   /** The character without which a chat tool makes no link of an address. */
   private static final Pattern ADDRESS =
@@ -42,15 +50,18 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
 
   /** Returns empty unless the answer is "unknown", or has a root cause and cites a real line. */
   static Optional<Suggestion> parse(String model, String answer, ChangeReport report) {
-    int reasoning = answer.lastIndexOf(END_OF_REASONING);
-    String text = reasoning < 0 ? answer : answer.substring(reasoning + END_OF_REASONING.length());
+    String text = afterReasoning(answer);
     Map<String, String> fields = new HashMap<>();
     List<MatchResult> labels = FIELD.matcher(text).results().toList();
     for (int i = 0; i < labels.size(); i++) {
       int end = i + 1 < labels.size() ? labels.get(i + 1).start() : text.length();
       String paragraph = text.substring(labels.get(i).end(), end).strip().split("\\R\\s*\\R", 2)[0];
-      fields.putIfAbsent(
-          labels.get(i).group(1).toLowerCase(Locale.ROOT),
+      String label = labels.get(i).group(1).toLowerCase(Locale.ROOT);
+      if (fields.containsKey(label)) {
+        fields.clear(); // the model starts over, so these were a draft
+      }
+      fields.put(
+          label,
           InertText.plain(
               ADDRESS
                   .matcher(CodeNames.line(paragraph.replace("*", ""), MAX_TEXT))
@@ -70,6 +81,17 @@ public record Suggestion(String model, String rootCause, String nextStep, List<S
     return Optional.of(
             new Suggestion(model, rootCause, fields.getOrDefault("next step", ""), lines))
         .filter(any -> !rootCause.isEmpty() && !lines.isEmpty());
+  }
+
+  /** Returns "" if the reasoning does not end. Its opening tag may be part of the prompt. */
+  private static String afterReasoning(String answer) {
+    int open = 0;
+    int start = 0;
+    for (MatchResult tag : REASONING_TAG.matcher(answer).results().toList()) {
+      open = tag.group(1) == null ? open + 1 : Math.max(0, open - 1);
+      start = tag.end();
+    }
+    return open > 0 ? "" : answer.substring(start);
   }
 
   private static boolean includes(MatchResult range, int number) {

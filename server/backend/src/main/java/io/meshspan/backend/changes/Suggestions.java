@@ -54,7 +54,7 @@ public final class Suggestions {
   /**
    * The requests about one incident.
    *
-   * @param gist what the incident said at the last one, without its figures
+   * @param gist what the incident said at the last one, without its figures; "" to ask again
    */
   record Asked(
       long incident, int requests, long askedAt, String gist, Optional<Suggestion> answer) {
@@ -174,8 +174,15 @@ public final class Suggestions {
         new Asked(incident.id(), requests, now, gistOf(incident), before),
         withThis,
         current.findings());
-    Optional<Suggestion> answer = ask(current.ofIncident(incident.id(), Optional.empty()));
-    if (answer.isEmpty() || !diagnosis.isLeader()) {
+    Changes changes = current.ofIncident(incident.id(), Optional.empty());
+    LanguageModel.Answer response = model.orElseThrow().ask(changes.prompt());
+    Optional<Suggestion> answer = read(response, changes);
+    if (!diagnosis.isLeader()) {
+      return;
+    } else if (answer.isEmpty()) {
+      if (response.isRetryable()) {
+        save(new Asked(incident.id(), requests, now, "", before), withThis, current.findings());
+      }
       return;
     }
     try {
@@ -191,9 +198,8 @@ public final class Suggestions {
     }
   }
 
-  private Optional<Suggestion> ask(Changes changes) {
+  private Optional<Suggestion> read(LanguageModel.Answer answer, Changes changes) {
     LanguageModel asked = model.orElseThrow();
-    LanguageModel.Answer answer = asked.ask(changes.prompt());
     inputTokens.add(answer.inputTokens());
     outputTokens.add(answer.outputTokens());
     Optional<Suggestion> parsed = Suggestion.parse(asked.name(), answer.text(), changes.report());
@@ -208,7 +214,7 @@ public final class Suggestions {
     } else if (parsed.isEmpty()) {
       outcome = Outcome.DROPPED;
       warn(
-          "Dropping an answer of the language model that cites no line of the report; use a more capable --model");
+          "Dropping an answer of the language model that is only reasoning or cites no line of the report; use a more capable --model");
     } else {
       outcome = parsed.get().rootCause().isEmpty() ? Outcome.UNKNOWN : Outcome.ANSWERED;
       lastWarning = "";

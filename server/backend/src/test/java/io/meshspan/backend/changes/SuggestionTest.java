@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SuggestionTest {
@@ -49,6 +50,7 @@ final class SuggestionTest {
       strings = {
         "Root cause: The heap is small.\nNext step: Raise it.\nLines: 1, 2",
         "**Root cause:** The heap is small.\r\n\r\n**Next step:** Raise it.\r\n**Lines:** 1-2",
+        "1. Root cause: The heap is small.\n2) **Next step:** Raise it.\n**3. Lines:** 1, 2",
         "Sure!\n- ROOT CAUSE: The heap\nis small.\n- next step: Raise it.\n- Lines: [2], #1, 17\n\nLine 3 is noise.",
         "<think>Root cause: a disk?\nLines: 3</think>Root cause: The heap is small.\nNext step: Raise it.\nLines: 1 and 2"
       })
@@ -72,6 +74,41 @@ final class SuggestionTest {
       })
   void anAnswerWithoutACauseOrARealLineIsDropped(String answer) {
     assertThat(parse(answer)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<think>, </think>",
+    "<thought>, </thought>",
+    "<Thinking>, </Thinking>",
+    "<seed:think>, </seed:think>",
+    "[THINK], [/THINK]",
+    "◁think▷, ◁/think▷",
+    "<|START_THINKING|>, <|END_THINKING|>",
+    "<|begin_of_thought|>, <|end_of_thought|>",
+    "<|channel>thought, <channel|>",
+    "<|channel|>analysis<|message|>, <|end|><|start|>assistant<|channel|>final<|message|>",
+    "<think><thought></thought>, </think>"
+  })
+  void aDraftInTheReasoningIsNeverTheAnswer(String open, String close) {
+    String draft = "\nRoot cause: A disk.\nNext step: Replace it.\nLines: 3\n";
+    String answer = "Root cause: The heap.\nLines: 1";
+
+    assertThat(parse(open + draft + close + answer).orElseThrow().sentence())
+        .isEqualTo("The heap.");
+    assertThat(parse(open + draft)).isEmpty();
+    assertThat(parse(open + draft + close + "I cannot tell.")).isEmpty();
+    assertThat(parse(draft + close)).isEmpty();
+  }
+
+  @Test
+  void onlyTheLastSetOfLabelsCounts() {
+    String draft = "Root cause: A disk.\nNext step: Replace it.\nLines: 3\n\nNo, wait.\n";
+
+    assertThat(parse(draft + "Root cause: The heap.\nLines: 1").orElseThrow().sentence())
+        .isEqualTo("The heap.");
+    assertThat(parse(draft + "Root cause: unknown").orElseThrow().rootCause()).isEmpty();
+    assertThat(parse(draft + "Revised root cause: The heap.")).isEmpty();
   }
 
   @Test

@@ -124,7 +124,7 @@ final class ExplainedAlertsTest {
     AlertTarget endpoint = AlertTarget.of(url + "/v1").withHeader("Authorization: Bearer key-1");
     suggestions =
         new Suggestions(
-            Optional.of(new LanguageModel(endpoint, "small", requestsPerHour))
+            Optional.of(new LanguageModel(endpoint, "small", requestsPerHour, 4_096))
                 .filter(any -> requestsPerHour > 0),
             diagnosis,
             diagnosis.silences(),
@@ -229,8 +229,7 @@ final class ExplainedAlertsTest {
       delimiter = '|',
       textBlock =
           """
-          429 | {}                                                             | FAILED
-          500 | key-1 is wrong                                                 | FAILED
+          401 | key-1 is wrong                                                 | FAILED
           200 | <html>                                                         | FAILED
           200 | {"error": "none"}                                              | FAILED
           200 | {"choices": [{"message": {"content": null}}]}                  | DROPPED
@@ -249,6 +248,32 @@ final class ExplainedAlertsTest {
     assertThat(posts.get(1)).contains("very likely").doesNotContain("Suggestion");
     assertThat(requests).hasSize(1);
     assertThat(suggestions.count(outcome)).isOne();
+  }
+
+  @Test
+  void aTransientErrorIsRetriedAlsoAfterARestart() {
+    status = 429;
+    start(20);
+    slowDown("web");
+    assertThat(requests).hasSize(1);
+    diagnosis.close();
+    status = 200;
+    start(20);
+    run(180);
+
+    assertThat(suggestion().orElseThrow().rootCause()).isEqualTo("web is slow.");
+    assertThat(requests).hasSize(2);
+  }
+
+  @Test
+  void aModelThatStaysDownGetsThreeRequests() {
+    status = 503;
+    start(20);
+    slowDown("web");
+    run(300);
+
+    assertThat(requests).hasSize(3);
+    assertThat(suggestion()).isEmpty();
   }
 
   @Test
