@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -19,12 +17,6 @@ import picocli.CommandLine.Spec;
 
 /** The options of the language model. */
 final class ModelOptions {
-  /** At about 1,500 tokens each, this costs cents an hour at a hosted model. */
-  private static final int DEFAULT_REQUESTS = 20;
-
-  /** The answer needs about 150. The rest is for reasoning. */
-  private static final int DEFAULT_TOKENS = 4_096;
-
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
@@ -46,18 +38,18 @@ final class ModelOptions {
       description = "File with the server's API key. Other users must not be able to read it.")
   private Path keyFile;
 
+  /** At about 1,500 tokens each, the default costs cents an hour at a hosted model. */
   @Option(
       names = "--model-requests-per-hour",
       paramLabel = "N",
-      description = "Maximum requests per hour (default: " + DEFAULT_REQUESTS + ").")
-  private Integer requestsPerHour;
+      description = "Maximum requests per hour (default: ${DEFAULT-VALUE}).")
+  private int requestsPerHour = 20;
 
   @Option(
       names = "--model-max-tokens",
       paramLabel = "N",
-      description =
-          "Maximum tokens of an answer and its reasoning (default: " + DEFAULT_TOKENS + ").")
-  private Integer maxTokens;
+      description = "Maximum tokens of an answer and its reasoning (default: ${DEFAULT-VALUE}).")
+  private int maxTokens = 4_096;
 
   @Option(names = "--model-header", paramLabel = "HEADER", description = "As --webhook-header.")
   private List<String> headers = new ArrayList<>();
@@ -66,17 +58,15 @@ final class ModelOptions {
 
   Optional<LanguageModel> model(Map<String, String> environment) {
     if (endpoint == null) {
-      if (!headers.isEmpty()
-          || Stream.of(name, keyFile, requestsPerHour, maxTokens).anyMatch(Objects::nonNull)) {
+      if (command.commandLine().getParseResult().matchedOptions().stream()
+          .anyMatch(each -> each.longestName().startsWith("--model"))) {
         throw invalid("a language model needs --model-endpoint URL; there is no default address");
       }
       return Optional.empty();
     } else if (name == null || name.isBlank()) {
       throw invalid("--model-endpoint needs --model NAME");
-    } else if (requestsPerHour != null && requestsPerHour < 1) {
-      throw invalid("--model-requests-per-hour must be at least 1");
-    } else if (maxTokens != null && maxTokens < 1) {
-      throw invalid("--model-max-tokens must be at least 1");
+    } else if (requestsPerHour < 1 || maxTokens < 1) {
+      throw invalid("--model-requests-per-hour and --model-max-tokens must be at least 1");
     }
     AlertTarget target;
     try {
@@ -95,10 +85,7 @@ final class ModelOptions {
     }
     return Optional.of(
         new LanguageModel(
-            keyFile == null ? target : withKey(target),
-            name.strip(),
-            requestsPerHour == null ? DEFAULT_REQUESTS : requestsPerHour,
-            maxTokens == null ? DEFAULT_TOKENS : maxTokens));
+            keyFile == null ? target : withKey(target), name.strip(), requestsPerHour, maxTokens));
   }
 
   private AlertTarget withKey(AlertTarget target) {

@@ -21,6 +21,7 @@ public record LanguageModel(AlertTarget endpoint, String name, int requestsPerHo
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
+  private static final String LIMIT = "max_completion_tokens";
 
   /** The finish reasons of a complete answer. Some servers send none. */
   private static final String FINISHED = "(?i)((stop|end|eos|complete)\\w*)?";
@@ -36,9 +37,10 @@ public record LanguageModel(AlertTarget endpoint, String name, int requestsPerHo
 
   Answer ask(String prompt) {
     try {
-      AlertTarget.Response response = send(prompt, "max_completion_tokens");
+      AlertTarget.Response response = send(prompt, LIMIT);
       // OpenAI's reasoning models accept only the new name, and Mistral only the old one.
-      if (response.status() / 100 == 4 && response.body().contains("max_completion_tokens")) {
+      if (response.status() == 422
+          || (response.status() == 400 && response.body().contains(LIMIT))) {
         response = send(prompt, "max_tokens");
       }
       return answerIn(response);

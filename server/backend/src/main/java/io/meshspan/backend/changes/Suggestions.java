@@ -177,21 +177,15 @@ public final class Suggestions {
     Changes changes = current.ofIncident(incident.id(), Optional.empty());
     LanguageModel.Answer response = model.orElseThrow().ask(changes.prompt());
     Optional<Suggestion> answer = read(response, changes);
-    if (!diagnosis.isLeader()) {
-      return;
-    } else if (answer.isEmpty()) {
-      if (response.isRetryable()) {
-        save(new Asked(incident.id(), requests, now, "", before), withThis, current.findings());
-      }
+    if ((answer.isEmpty() && !response.isRetryable()) || !diagnosis.isLeader()) {
       return;
     }
+    String gist = answer.isEmpty() ? "" : gistOf(incident);
     try {
-      save(
-          new Asked(incident.id(), requests, now, gistOf(incident), answer),
-          withThis,
-          current.findings());
+      Asked asked = new Asked(incident.id(), requests, now, gist, answer.or(() -> before));
+      save(asked, withThis, current.findings());
     } finally { // the answer is in memory, even if it cannot be stored
-      String rootCause = answer.get().rootCause();
+      String rootCause = answer.map(Suggestion::rootCause).orElse("");
       if (!rootCause.isEmpty() && !rootCause.equals(before.map(Suggestion::rootCause).orElse(""))) {
         news.add(incident.id());
       }

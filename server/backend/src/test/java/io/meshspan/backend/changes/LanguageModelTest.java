@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,9 +79,11 @@ final class LanguageModelTest {
     assertThat(answer.outputTokens()).isEqualTo(900);
   }
 
-  @Test
-  void aServerThatRefusesTheNameOfTheLimitGetsTheOlderName() throws IOException {
-    Response refusal = new Response(422, "{\"loc\": [\"body\", \"max_completion_tokens\"]}");
+  @ParameterizedTest
+  @CsvSource({"422, extra_forbidden", "400, Unrecognized argument: max_completion_tokens"})
+  void aServerThatRefusesTheNameOfTheLimitGetsTheOlderName(int status, String body)
+      throws IOException {
+    Response refusal = new Response(status, body);
 
     assertThat(ask(refusal, completion("\"Yes\"", "null")).text()).isEqualTo("Yes");
     assertThat(requests.get(0)).contains("\"max_completion_tokens\":900");
