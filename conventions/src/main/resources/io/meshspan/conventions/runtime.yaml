@@ -689,7 +689,7 @@ groups:
               stability: development
             - id: zero_window
               value: zero_window
-              brief: The peer's host responds, but its process does not read.
+              brief: The peer's host, or a proxy on the way, responds but does not read.
               stability: development
             - id: connecting
               value: connecting

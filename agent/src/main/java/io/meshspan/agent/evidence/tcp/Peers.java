@@ -48,6 +48,11 @@ final class Peers {
     Map<Connection, Reading> current = new HashMap<>();
     Map<Peer, TcpStall> stalled = new HashMap<>();
     Set<Peer> responding = new HashSet<>();
+    Set<Endpoint> cutOff = new HashSet<>();
+    table.sockets().stream()
+        .filter(it -> it.state() == TcpSocket.ESTABLISHED && it.retries() >= MIN_RETRIES)
+        .filter(it -> !table.isOwn(it))
+        .forEach(it -> cutOff.add(it.remote()));
     for (TcpSocket socket : table.sockets()) {
       Connection connection = new Connection(socket.local(), socket.remote());
       Reading before = previous.get(connection);
@@ -58,6 +63,10 @@ final class Peers {
         continue;
       }
       Optional<TcpSign> sign = signOf(socket, before, (now - readAt) / 1e9);
+      // A sidecar acknowledges in the peer's name. Only its own socket shows that packets are lost.
+      if (sign.equals(Optional.of(TcpSign.ZERO_WINDOW)) && cutOff.contains(socket.remote())) {
+        sign = Optional.of(TcpSign.UNACKNOWLEDGED);
+      }
       current.put(connection, new Reading(socket, sign.isPresent()));
       if (sign.isPresent() && peer.isServer) {
         TcpStall one = TcpStall.of(socket.remote().text(), sign.get(), 1, now);

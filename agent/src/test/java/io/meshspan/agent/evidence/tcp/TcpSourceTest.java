@@ -91,6 +91,17 @@ final class TcpSourceTest {
             "10.0.0.2:7800 unacknowledged 1 20.0", "10.0.0.2:7800 unacknowledged 1 60.0");
   }
 
+  @ParameterizedTest
+  @CsvSource({"7800, 6, unacknowledged", "7800, 0, zero_window", "7801, 6, zero_window"})
+  void behindASidecarItsSocketToThePeerTellsACutLinkFromAPeerThatDoesNotRead(
+      int port, int retransmissions, String sign) throws IOException {
+    for (int i = 0; i < 3; i++) {
+      show(1, closedWindow(100), connection(40001, port, retransmissions, OF_OTHER_PROCESS));
+    }
+
+    assertThat(reports).containsExactly("10.0.0.2:7800 " + sign + " 1 20.0");
+  }
+
   @Test
   void packetLossThatRecoversInBetweenIsNoStall() throws IOException {
     for (int i = 0; i < 5; i++) {
