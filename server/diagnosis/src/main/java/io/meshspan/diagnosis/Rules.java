@@ -47,6 +47,7 @@ import io.meshspan.diagnosis.detect.requests.measure.SpanReducer;
 import io.meshspan.diagnosis.detect.requests.profile.Profiles;
 import io.meshspan.diagnosis.detect.ring.RingRule;
 import io.meshspan.diagnosis.explain.Basis;
+import io.meshspan.diagnosis.explain.CpuStarvation;
 import io.meshspan.diagnosis.explain.RootCauses;
 import io.meshspan.diagnosis.explain.impact.RingNotes;
 import io.meshspan.diagnosis.explain.impact.Takeovers;
@@ -227,6 +228,7 @@ final class Rules {
     Linker linker = new Linker(log, reporter.topology(), reporter::kinds);
     rules.add("linker", new Linking(linker));
     rules.add("linker", causes);
+    rules.add("runtime", new CpuStarvation(nodes, log, causes));
     rules.add("runtime", new JvmExplainer(runtime.index(), log, reporter::kinds, linker, causes));
     rules.add("requests", explainer);
     rules.add("requests", new ExampleExplainer(activities, log, reporter::kinds, causes));

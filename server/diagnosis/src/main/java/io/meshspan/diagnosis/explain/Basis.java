@@ -10,6 +10,8 @@ public enum Basis {
   ERROR(1),
   /** A JVM shows a lock, a full pool, a client's load or a changed setting. */
   CLUE(2),
+  /** A node has lost enough CPU time to account for the finding. */
+  STARVATION(2),
   /** A JVM shows what stops all work, such as a full heap or a blocked disk. */
   BLOCKING(3),
   /** Samples show where the threads of the bad requests are blocked. */

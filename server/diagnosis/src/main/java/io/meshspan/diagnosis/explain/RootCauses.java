@@ -81,9 +81,13 @@ public final class RootCauses implements Rule {
 
   /** The same, if the cause has this basis. */
   public void retract(FindingKey key, Basis basis) {
-    if (log.findOpen(key).flatMap(this::presentOf).filter(it -> it.basis == basis).isPresent()) {
+    if (log.findOpen(key).filter(it -> isBasedOn(it, basis)).isPresent()) {
       retract(key);
     }
+  }
+
+  boolean isBasedOn(Finding finding, Basis basis) {
+    return presentOf(finding).filter(it -> it.basis == basis).isPresent();
   }
 
   /** What explained a root no longer holds once the linker has found a cause of that finding. */

@@ -32,6 +32,8 @@ public enum Sentence {
   OF_COLLECTION("{0} of GC pause{1}"),
   OF_CPU_WAIT("{0} of waiting for a CPU"),
   OF_THROTTLING("{0} of CPU throttling"),
+  STARVED("{0} is starved of CPU: {1}"),
+  CPU_LOST("it has waited up to {0} for a CPU."),
   NOT_COLLECTION(" (not GC)"),
   NO_CAUSE(""),
   CRASHED("{0} crashed or was killed (no graceful shutdown); it was back after {1}."),
@@ -56,7 +58,7 @@ public enum Sentence {
   TCP_UNACKNOWLEDGED(
       "{0} has not acknowledged TCP data from {1} for {2}: its host is down, or the network drops packets."),
   TCP_ZERO_WINDOW(
-      "{0} has not read TCP data from {1} for {2}. Its host responds, so the network works."),
+      "{0} has not read TCP data from {1} for {2}. Its host responds, or a proxy on the way does."),
   TCP_CONNECTING("{0} has not responded to connection attempts from {1} for {2}."),
   TCP_ACCEPT_QUEUE(
       "{0} does not keep up with new connections: its accept queue at {3} has overflowed for {2}."),

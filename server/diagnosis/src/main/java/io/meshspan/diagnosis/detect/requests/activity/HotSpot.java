@@ -90,12 +90,16 @@ public record HotSpot(Sample typical, double share, String function, String call
         + (typical.heldBy().isEmpty() ? "" : ", " + typical.heldBy());
   }
 
+  public static Note.Advice adviceOnStarvation(String subject) {
+    return new Note.Advice(
+        "CPU starvation: " + subject,
+        "Check the CPU limit of " + subject + ", the load on its host, and its request rate.");
+  }
+
   /** An incident's title and next step. */
   public Note.Advice advice(String subject) {
     if (typical.words().equals(Sample.STARVED)) {
-      return new Note.Advice(
-          "CPU starvation: " + subject,
-          "Check the CPU limit of " + subject + ", the load on its host, and its request rate.");
+      return adviceOnStarvation(subject);
     }
     Note.Advice general = generalAdvice();
     return new Note.Advice(
