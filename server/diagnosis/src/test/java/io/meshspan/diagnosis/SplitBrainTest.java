@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.finding.SpanRef;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,5 +210,30 @@ final class SplitBrainTest {
         .containsExactly("cache a was the coordinator; cache b took over.");
     assertThat(group.incidents()).hasSize(1);
     assertThat(group.figures()).containsExactly("2/3: 1 node down, ABNORMAL", "cache b");
+  }
+
+  @Test
+  void coordinatorsAreNamedByTheirNodeAlsoWithManyChannelsInAProcess() {
+    for (int second = 0; second < 120; second++) {
+      for (int channel = 0; channel < 64; channel++) {
+        String suffix = "-" + channel;
+        for (String node : List.of("a", "b", "c")) {
+          List<String> side =
+              second < 60 || channel > 0
+                  ? List.of("a", "b", "c")
+                  : node.equals("c") ? List.of("c") : List.of("a", "b");
+          group
+              .scene
+              .span(node, "mesh.view", second)
+              .with("mesh.group.id", "channel" + suffix)
+              .with("mesh.member.id", node + suffix)
+              .with("mesh.coordinator.id", side.get(0) + suffix)
+              .with("mesh.members", side.stream().map(each -> each + suffix).toList())
+              .add();
+        }
+      }
+    }
+
+    assertThat(group.only("split-brain").report().sentence()).doesNotContain("a-0", "c-0");
   }
 }

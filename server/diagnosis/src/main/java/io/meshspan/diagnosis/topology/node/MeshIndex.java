@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /** The names, services and members of one mesh. */
 final class MeshIndex {
-  private static final int MAX_ALIASES = 4;
+  /** A node may have an ID in each of its groups, and a hook reports up to 64 of them. */
+  private static final int MAX_ALIASES = 128;
 
   private final MeshId id;
   private final Map<String, Node> byName = new HashMap<>();
