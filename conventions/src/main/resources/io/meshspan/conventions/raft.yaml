@@ -687,6 +687,7 @@ groups:
       - span: raft.status
         never_decreases: raft.term
         group: raft.group.id
+        members: raft.voters
         durable: true
         unless: {attribute: raft.role, is: observer}
 

@@ -249,7 +249,6 @@ final class EvidenceCheck {
       evidence.problem(key, name + " is part of its own key", "remove it from per or group");
     }
     if (type == InvariantType.NEVER_DECREASES) {
-      refuse(evidence, "members", key);
       if (compared.filter(each -> !each.isNumber()).isPresent()) {
         evidence.problem(key, name + " is not a number", "choose another attribute");
       }

@@ -121,7 +121,13 @@ final class Comparisons {
 
   static List<Reading> decreased(List<Reading> all, boolean isDurable) {
     Map<String, Reading> peaks = new HashMap<>();
-    for (Reading each : withValues(all)) {
+    for (Reading each : all) {
+      if (each.isOutsider()) {
+        peaks.remove(each.node());
+      }
+      if (each.value().isEmpty()) {
+        continue;
+      }
       Reading peak = peaks.computeIfAbsent(each.node(), any -> each);
       double change = Double.parseDouble(each.value()) - Double.parseDouble(peak.value());
       if (change > 0 || (!isDurable && !each.epoch().equals(peak.epoch()))) {

@@ -32,7 +32,8 @@ final class History {
       List<String> group,
       List<String> per,
       String value,
-      String epoch) {
+      String epoch,
+      boolean isOutsider) {
     long end() {
       return span.getEndEpochNanos();
     }

@@ -182,7 +182,8 @@ public final class Invariant {
   }
 
   private Reading read(SpanData each, Options options, History history) {
-    boolean hasValue = options.hasValue.test(each) && !history.isOutsider(each, options.members);
+    boolean isOutsider = history.isOutsider(each, options.members);
+    boolean hasValue = options.hasValue.test(each) && !isOutsider;
     String value = hasValue ? text(each, attribute) : "";
     String node = History.nodeOf(each);
     if (node.isEmpty() && type != Type.UNIQUE && (type == Type.CONVERGES || !value.isEmpty())) {
@@ -197,7 +198,8 @@ public final class Invariant {
         options.group.stream().map(name -> text(each, name)).toList(),
         options.per.stream().map(name -> text(each, name)).toList(),
         value,
-        history.processOf(node, each) + " " + text(each, options.same));
+        history.processOf(node, each) + " " + text(each, options.same),
+        isOutsider);
   }
 
   private static Predicate<SpanData> matching(String name, String pattern) {

@@ -82,6 +82,24 @@ final class InvariantsTest {
   }
 
   @Test
+  void aLearnerMayRestartWithoutItsData() {
+    status("b", 5, "b");
+    status("a", 5, "b");
+    spans
+        .meshspan()
+        .raft()
+        .status(5, RaftRole.FOLLOWER)
+        .nodeId("a")
+        .leaderId("b")
+        .voters(List.of("b"))
+        .close();
+    spans.meshspan().mesh().nodeStart("a").close();
+    status("a", 0, "b");
+
+    assertThat(spans).raft().satisfiesInvariants();
+  }
+
+  @Test
   void groupsAreKeptApart() {
     for (String id : List.of("a", "b")) {
       spans.meshspan().mesh().view(List.of(id)).nodeId(id).coordinatorId(id).groupId(id).close();

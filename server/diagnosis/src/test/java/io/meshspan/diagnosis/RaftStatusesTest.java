@@ -259,4 +259,29 @@ final class RaftStatusesTest {
 
     assertThat(group.incidents()).isEmpty();
   }
+
+  @Test
+  void aLearnerMayRestartWithoutItsData() {
+    group.raft(0, 120, "meta", "abc", 7, "a");
+    group
+        .scene
+        .span("d", "raft.status", 0) // it does not know the voters yet
+        .with("raft.group.id", "meta")
+        .with("raft.term", 7)
+        .with("raft.role", "follower")
+        .add();
+    group.raft(1, 60, "meta", "d", 7, "a");
+    group.stop("d", 60);
+    group.start("db", "d");
+    group
+        .scene
+        .span("d", "raft.status", 70)
+        .with("raft.group.id", "meta")
+        .with("raft.term", 0)
+        .with("raft.role", "follower")
+        .add();
+    group.raft(71, 120, "meta", "d", 7, "a");
+
+    assertThat(group.incidents()).isEmpty();
+  }
 }

@@ -71,6 +71,14 @@ final class RisingValues implements Comparison {
     peak.number = number;
   }
 
+  /** A learner may have reported a value before it knew the members. */
+  @Override
+  public void addNone(Key key, ComparedProcess sender, long end) {
+    if (sender.isOutsider) {
+      peaks.remove(new NodeKey(key, sender.run.node()));
+    }
+  }
+
   private static boolean isSameProcess(ReportedValue earlier, ReportedValue later) {
     return earlier.sender().equals(later.sender())
         && !later.sender().run.hasRestartedSince(earlier.end());

@@ -55,7 +55,9 @@ record ViolationReporter(
     for (Violation each : violations) {
       if (reported.add(each.findingKey())) {
         ComparedGroup group = each.group();
-        boolean hasDuplicateIds = !invariant.members().isEmpty() && group.hasDuplicateIds();
+        boolean comparesNodes = invariant.type() != InvariantType.NEVER_DECREASES;
+        boolean hasDuplicateIds =
+            comparesNodes && !invariant.members().isEmpty() && group.hasDuplicateIds();
         long clusters = each.values().stream().map(group.memberships::clusterOf).distinct().count();
         if (!hasDuplicateIds && (clusters == 1 || invariant.type() == InvariantType.UNIQUE)) {
           group.violatedUntil = each.until();
