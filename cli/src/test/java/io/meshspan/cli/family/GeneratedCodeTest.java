@@ -118,16 +118,18 @@ final class GeneratedCodeTest {
     assertThat(run(Map.of("meshspan.tail.sampling", "on", "meshspan.tail.share", "0")))
         .extracting(span -> span.get("dht.key"))
         .containsExactly("key-1");
-    assertThat(log.toString(UTF_8)).doesNotContain("clear text");
+    assertThat(log.toString(UTF_8)).doesNotContain("cannot be redacted");
   }
 
   @Test
-  void withoutTheGeneratedResourcesSensitiveAttributesAreAWarning() throws Exception {
-    assertThat(compile("", "dht.lookup(\"a\").close();")).isEmpty();
+  void withoutTheGeneratedResourcesSensitiveAttributesAreLeftOut() throws Exception {
+    assertThat(compile("", "dht.lookup(\"a\").owner(\"user-1\").close();")).isEmpty();
 
-    assertThat(run(Map.of(), classes)).hasSize(1);
+    assertThat(run(Map.of(), classes))
+        .singleElement()
+        .satisfies(span -> assertThat(span).containsKey("dht.key").doesNotContainKey("dht.owner"));
 
-    assertThat(log.toString(UTF_8)).containsOnlyOnce("of the family dht are sent in clear text");
+    assertThat(log.toString(UTF_8)).containsOnlyOnce("of the family dht cannot be redacted");
   }
 
   @Test

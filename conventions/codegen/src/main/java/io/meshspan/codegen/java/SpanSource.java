@@ -117,9 +117,15 @@ final class SpanSource {
     SpansSource.importKeys(file, attribute);
     SpansSource.importEnum(file, attribute);
     List<String> arguments = arguments(use);
-    String setter = JavaType.of(attribute).setter();
+    String guard = needsRedaction(use) ? isRedacted() + " && " : "";
+    String setter = guard + JavaType.of(attribute).setter();
     List<MetricDefinition> metrics = family.metricsFrom(span, attribute);
-    if (metrics.isEmpty()) {
+    if (metrics.isEmpty() && needsRedaction(use)) {
+      file.line("    if (" + isRedacted() + ") {");
+      file.call("      ", JavaType.of(attribute).setter(), arguments, ";");
+      file.line("    }");
+      return;
+    } else if (metrics.isEmpty()) {
       file.call("    ", setter, arguments, ";");
       return;
     }
@@ -128,6 +134,17 @@ final class SpanSource {
       file.line("      measure(" + JavaNames.metric(family, metric) + ", " + use.javaName() + ");");
     }
     file.line("    }");
+  }
+
+  /** The SDK knows the built-in attributes, but may not find the description of a user's. */
+  private boolean needsRedaction(AttributeUse use) {
+    return family.isOwn()
+        && use.attribute().isSensitive()
+        && family.attributes().contains(use.attribute());
+  }
+
+  private String isRedacted() {
+    return JavaNames.spansClass(family) + ".IS_REDACTED";
   }
 
   /** Key and value, followed by the range for numbers. */
@@ -175,7 +192,9 @@ final class SpanSource {
     }
     file.blank().javadoc("  ", javadoc.tag("@return this span"));
     file.call("  ", "public " + type + " " + event.javaName(), parameters, " {");
-    file.line("    if (!isRecording()) {").line("      return this;").line("    }");
+    boolean isSensitive = event.attributes().stream().anyMatch(this::needsRedaction);
+    String isOff = "!isRecording()" + (isSensitive ? " || !" + isRedacted() : "");
+    file.line("    if (" + isOff + ") {").line("      return this;").line("    }");
     file.line("    return event(");
     file.line("        " + JavaFile.quote(event.name()) + ",");
     file.chain("        ", "values()", puts, ");");

@@ -47,9 +47,10 @@ final class SpansSource {
   private static void factory(JavaFile file, FamilyDefinition family) {
     String type = JavaNames.spansClass(family);
     if (family.attributes().stream().anyMatch(AttributeDefinition::isSensitive)) {
-      file.use("io.meshspan.api.catalog.OwnFamily").line("  static {");
-      file.call("    ", "OwnFamily.warnUnlessRedacted", List.of(JavaFile.quote(family.id())), ";");
-      file.line("  }").blank();
+      file.use("io.meshspan.api.catalog.OwnFamily");
+      String call = "static final boolean IS_REDACTED = OwnFamily.isRedacted";
+      file.call("  ", call, List.of(JavaFile.quote(family.id())), ";");
+      file.blank();
     }
     file.use("io.meshspan.api.Meshspan");
     file.javadoc(

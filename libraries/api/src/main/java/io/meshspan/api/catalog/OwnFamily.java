@@ -68,27 +68,32 @@ public final class OwnFamily {
   }
 
   /**
-   * Logs a warning if the SDK cannot know the sensitive attributes of a family. For generated code.
+   * Returns whether the SDK can know the sensitive attributes of a family, and logs a warning if
+   * not. Generated code then leaves them out.
    */
-  public static void warnUnlessRedacted(String id) {
+  public static boolean isRedacted(String id) {
+    List<OwnFamily> visible = new ArrayList<>();
+    // An agent's SDK starts before any class loader of the application exists.
     new ErrorGuard(id)
         .run(
-            () -> {
-              // An agent's SDK starts before any class loader of the application exists.
-              List<OwnFamily> visible =
-                  ClassPathIndex.hasAgent()
-                      ? listedIn(List.of(ClassLoader.getSystemClassLoader()))
-                      : all();
-              if (visible.stream().noneMatch(each -> each.id.equals(id))) {
-                Logger.getLogger("io.meshspan.api")
-                    .warning(
-                        "The sensitive attributes of the family "
-                            + id
-                            + " are sent in clear text unless MESHSPAN_REDACT names them: "
-                            + FOLDER
-                            + "families on the class path does not list it. Add the generated resources.");
-              }
-            });
+            () ->
+                visible.addAll(
+                    ClassPathIndex.hasAgent()
+                        ? listedIn(List.of(ClassLoader.getSystemClassLoader()))
+                        : all()));
+    boolean isListed = visible.stream().anyMatch(each -> each.id.equals(id));
+    if (!isListed) {
+      String warning =
+          "The sensitive attributes of the family %s cannot be redacted: %sfamilies on the class path does not list it. Add the generated resources.";
+      new ErrorGuard(id)
+          .run(() -> Logger.getLogger("io.meshspan.api").warning(warning.formatted(id, FOLDER)));
+    }
+    return isListed;
+  }
+
+  /** Only logs the warning of {@link #isRedacted}. Code that was generated earlier calls it. */
+  public static void warnUnlessRedacted(String id) {
+    var unused = isRedacted(id);
   }
 
   /** The qualified name of the generated class that starts its spans. */
