@@ -175,7 +175,7 @@ final class FindingsCommandTest {
   void saysWhatWasNotWatchedAndTakesSettingsAsWindowsSavesThem() throws IOException {
     String spans = recording().toString();
     Path file = folder.resolve("diagnosis.yaml");
-    Files.writeString(file, "ignore-services:\u00a0et*\r\n", StandardCharsets.UTF_16);
+    Files.writeString(file, "ignore-services: et*\r\n", StandardCharsets.UTF_16);
     String settings = "--diagnosis-settings=" + file;
     String notice = "Not watched: Spans of services that the settings leave out: 180.";
 

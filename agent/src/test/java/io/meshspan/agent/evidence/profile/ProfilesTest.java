@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProfilesTest {
   private static final String SHOP =
@@ -67,10 +68,9 @@ final class ProfilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false"})
-  void readsWhatWindowsEditorsSave(String charset, boolean hasMark, @TempDir Path folder)
-      throws IOException {
-    String text = (hasMark ? "\uFEFF" : "") + SHOP.replace("till", "café").replace("\n", "\r\n");
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void readsWhatWindowsEditorsSave(String charset, @TempDir Path folder) throws IOException {
+    String text = "\uFEFF" + SHOP.replace("till", "café").replace("\n", "\r\n");
     Path file = Files.writeString(folder.resolve("shop.yaml"), text, Charset.forName(charset));
 
     Profile profile = Profiles.load(file.toString(), warnings::add).get(0);
@@ -80,11 +80,13 @@ final class ProfilesTest {
   }
 
   @Test
-  void readsTextPastedFromAWebPage(@TempDir Path folder) throws IOException {
+  void noBreakSpacesAreRefusedInsteadOfMisread(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("shop.yaml"), SHOP.replace(' ', '\u00A0'));
 
-    assertThat(Profiles.load(file.toString(), warnings::add).get(0).service()).isEqualTo("shop");
-    assertThat(warnings).isEmpty();
+    assertThat(Profiles.load(file.toString(), warnings::add))
+        .map(Profile::service)
+        .doesNotContain("shop");
+    assertThat(warnings).singleElement().asString().contains("shop.yaml");
   }
 
   @Test
@@ -95,7 +97,7 @@ final class ProfilesTest {
     assertThat(Profiles.load(file.toString(), warnings::add))
         .map(Profile::service)
         .doesNotContain("shop");
-    assertThat(warnings).singleElement().asString().contains("line 8", "save the file as UTF-8");
+    assertThat(warnings).singleElement().asString().contains("shop.yaml", "is not UTF-8 text");
   }
 
   @Test

@@ -1,12 +1,13 @@
 package io.meshspan.cli.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.meshspan.log.text.NotTextException;
 import io.meshspan.log.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -28,7 +29,7 @@ public record TrustedCertificates(TrustManagerFactory managers) {
 
   /** Reads the PEM file of an option. Throws a usage error of the command if it cannot. */
   public static TrustedCertificates read(String option, Path file, CommandLine command) {
-    try (InputStream in = new ByteArrayInputStream(TextFile.toUtf8(Files.readAllBytes(file)))) {
+    try (InputStream in = new ByteArrayInputStream(TextFile.read(file).getBytes(UTF_8))) {
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);
       int number = 0;
@@ -42,12 +43,12 @@ public record TrustedCertificates(TrustManagerFactory managers) {
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       trust.init(trusted);
       return new TrustedCertificates(trust);
+    } catch (NotTextException | GeneralSecurityException e) {
+      throw new ParameterException(
+          command, option + ": " + file + " contains no certificate in PEM");
     } catch (IOException e) {
       throw new ParameterException(
           command, option + ": cannot read " + file + ": check that it exists and is readable");
-    } catch (GeneralSecurityException e) {
-      throw new ParameterException(
-          command, option + ": " + file + " contains no certificate in PEM");
     }
   }
 

@@ -72,10 +72,11 @@ final class FamilyFolderTest {
   }
 
   @Test
-  void anotherEncodingIsNamedWithItsLine() throws IOException {
+  void anotherEncodingIsRefusedWithTheNameOfTheFile() throws IOException {
     Files.writeString(folder.resolve("dht.yaml"), yaml, StandardCharsets.ISO_8859_1);
 
-    assertThatThrownBy(() -> generate(folder)).hasMessageContaining("line 9 is not UTF-8 text");
+    assertThatThrownBy(() -> generate(folder))
+        .hasMessageContainingAll("dht.yaml", "is not UTF-8 text");
   }
 
   @Test

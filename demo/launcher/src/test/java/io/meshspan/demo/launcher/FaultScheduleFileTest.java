@@ -21,7 +21,7 @@ final class FaultScheduleFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE"})
   void aFileFromWindowsWithPastedValuesIsRead(String charset) throws IOException {
-    String text = "\ufeff30.0s\u00a0delay node-1--node-2 by 300.0ms for \"10s\" # Köln\r\n";
+    String text = "\ufeff30.0s delay node-1--node-2 by 300.0ms for \"10s\" # Köln\r\n";
     Path file = Files.write(folder.resolve("faults"), text.getBytes(charset));
     assertThat(
             FaultScheduleFile.read(file, FaultKind.ALL)
@@ -36,7 +36,7 @@ final class FaultScheduleFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', this file is empty", "30s pause node-1 # Köln, line 1 is not UTF-8 text"})
+  @CsvSource({"'', this file is empty", "30s pause node-1 # Köln, this file is not UTF-8 text"})
   void aRefusalNamesTheCause(String text, String cause) throws IOException {
     Path file = Files.writeString(folder.resolve("faults"), text, ISO_8859_1);
     assertThatThrownBy(() -> FaultScheduleFile.read(file, FaultKind.ALL))

@@ -147,7 +147,7 @@ class NodeOptionsTest {
     assertThatThrownBy(() -> NodeOptions.parse(List.of("--config", nowhere.toString())))
         .hasMessage("there is no file " + nowhere);
     assertThatThrownBy(() -> NodeOptions.parse(List.of("--config", binary.toString())))
-        .hasMessage(binary + ": this file is binary; expected text in UTF-8");
+        .hasMessage(binary + ": this file is not UTF-8 text; save or unpack it as UTF-8");
     assertThatThrownBy(() -> NodeOptions.parse(List.of("--config", folder.toString())))
         .hasMessageContaining(folder + " cannot be read");
   }
@@ -157,7 +157,7 @@ class NodeOptionsTest {
     String text =
         String.join(
             "\r\n",
-            "id\u00a0= 'node-2'",
+            "id = 'node-2'",
             "nodes = \"3\"",
             "rate = 20.0",
             "port-offset = 40.0",

@@ -1,6 +1,5 @@
 package io.meshspan.log.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,12 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,50 +27,35 @@ final class TextFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void everyEncodingGivesTheSameText(String charset) throws IOException {
-    for (String mark : List.of("", "\ufeff")) {
-      byte[] bytes = (mark + TEXT).getBytes(charset);
-      assertThat(read(bytes)).isEqualTo(TEXT);
-      assertThat(read(gzip(bytes))).isEqualTo(TEXT);
-      assertThat(TextFile.toUtf8(bytes)).isEqualTo(TEXT.getBytes(UTF_8));
-    }
+    byte[] bytes = ("\ufeff" + TEXT).getBytes(charset);
+    assertThat(read(bytes)).isEqualTo(TEXT);
+    assertThat(read(gzip(bytes))).isEqualTo(TEXT);
   }
 
   @Test
-  void joinedFilesAreReadToTheEnd() throws IOException {
-    byte[] one = gzip("\ufeffline\n".getBytes(UTF_8));
-    assertThat(read(ByteBuffer.allocate(2 * one.length).put(one).put(one).array()))
-        .isEqualTo("line\nline\n");
-  }
-
-  @Test
-  void textBeforeAnInvalidByteIsReturned() {
+  void joinedGzipFilesAreReadToTheEndFromAPipe() throws IOException {
+    byte[] one = gzip("line\n".getBytes(UTF_8));
     StringWriter text = new StringWriter();
-    byte[] bytes = "one\nKöln".getBytes(ISO_8859_1);
-    assertThatThrownBy(() -> TextFile.open(new ByteArrayInputStream(bytes)).transferTo(text))
-        .hasMessage("line 2 is not UTF-8 text; save the file as UTF-8");
-    assertThat(text).hasToString("one\nK");
+    TextFile.stream(
+        new SequenceInputStream(new ByteArrayInputStream(one), new ByteArrayInputStream(one)),
+        reader -> reader.transferTo(text));
+    assertThat(text).hasToString("line\nline\n");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "504b0304, zip archive",
-    "28b52ffd, zstd",
-    "fffe0000, UTF-32",
-    "30820102, binary",
+    "4bf66c6e, not UTF-8", // Latin-1
+    "4bc3, not UTF-8", // cut within a character
+    "61006200, not UTF-8", // UTF-16 without a byte order mark
+    "fffe610062, not UTF-8",
+    "fffe000061000000, not UTF-8", // UTF-32
+    "28b52ffd, unpack it", // zstd
     "1f8b08, cut off"
   })
-  void otherContentIsNamed(String hex, String cause) {
-    byte[] bytes = HexFormat.of().parseHex(hex);
-    assertThatThrownBy(() -> read(bytes))
+  void otherContentIsRefused(String hex, String cause) {
+    assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex)))
         .isInstanceOf(NotTextException.class)
         .hasMessageContaining(cause);
-    assertThat(TextFile.toUtf8(bytes)).isEqualTo(bytes);
-  }
-
-  @Test
-  void aNulInValidTextIsNamed() {
-    assertThatThrownBy(() -> read((TEXT + "end\0").getBytes(UTF_8)))
-        .hasMessageStartingWith("line 2001 has a NUL character");
   }
 
   @Test
@@ -85,9 +68,9 @@ final class TextFileTest {
   }
 
   @Test
-  void settingsFromATerminalLoseTheirColourCodes() throws IOException {
-    Path file = Files.writeString(folder.resolve("file"), "\033[1;32mnodes\033[m = [3m");
-    assertThat(TextFile.readSettings(file)).isEqualTo("nodes = [3m");
+  void spacesAreNotRewritten() throws IOException {
+    Path file = Files.writeString(folder.resolve("file"), "note: 5\u00a0km");
+    assertThat(TextFile.readSettings(file)).isEqualTo("note: 5\u00a0km");
   }
 
   private String read(byte[] bytes) throws IOException {

@@ -2,6 +2,7 @@ package io.meshspan.backend.access;
 
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -22,7 +23,7 @@ public final class SecretFile {
         throw new AccessException(
             flag + ": " + file + " is larger than 1 MiB: check the file name");
       }
-      return TextFile.toUtf8(Files.readAllBytes(file));
+      return TextFile.read(file).getBytes(StandardCharsets.UTF_8);
     } catch (NoSuchFileException e) {
       throw new AccessException(flag + ": there is no file " + file, e);
     } catch (AccessDeniedException e) {

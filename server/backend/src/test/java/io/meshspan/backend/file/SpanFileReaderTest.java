@@ -1,5 +1,6 @@
 package io.meshspan.backend.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,11 +47,10 @@ final class SpanFileReaderTest {
   }
 
   @Test
-  void encodingsLineEndsAndSpacesChangeNothing() throws IOException {
+  void encodingsAndLineEndsChangeNothing() throws IOException {
     List<SpanInFile> clean = read(FILE);
     assertThat(clean.get(0).span().getName()).isEqualTo("ü\"" + NO_BREAK + "\\");
     assertThat(read(Character.toString(0xFEFF) + FILE.replace("\n", "\r\n"))).isEqualTo(clean);
-    assertThat(read(FILE.replace(" ", NO_BREAK))).isEqualTo(clean);
     assertThat(read("[" + FILE + ",]")).isEqualTo(clean);
     assertThat(read(Client.gzip(FILE.getBytes(UTF_16)))).isEqualTo(clean);
     assertThat(report.isComplete()).isTrue();
@@ -91,17 +91,24 @@ final class SpanFileReaderTest {
     assertThat(report.isComplete()).isFalse();
   }
 
+  @Test
+  void invalidBytesStopTheFile() throws IOException {
+    assertThat(read(FILE.getBytes(ISO_8859_1))).isEmpty();
+    assertThat(report.error().orElseThrow()).contains("is not UTF-8 text");
+  }
+
   static Stream<Arguments> unreadable() {
     return Stream.of(
         arguments("{\"a\": \"b", "the file ends within an object"),
         arguments("{\"data\": [{},", "the file ends within a list"),
         arguments("INFO: {}", "text that is not JSON"),
         arguments("{\"a\": 1 \"b\": 2} // later", "check the quotes, backslashes, commas"),
-        arguments("// note", "no comments"),
-        arguments("```", "code fence"),
-        arguments("<html>", "HTML"),
-        arguments("{“a”: 1}", "typographic quote"),
-        arguments("{\"a\": \"b\n}", "line break"),
+        arguments("// note", "remove comments"),
+        arguments("```", "text that is not JSON"),
+        arguments("<html>", "text that is not JSON"),
+        arguments("{“a”: 1}", "check the quotes"),
+        arguments("{\"a\": \"b\n}", "check the quotes"),
+        arguments("{" + NO_BREAK + "}", "spaces"),
         arguments("7", "expected an object"),
         arguments("{\"batches\": {}}", "expected a list for \"batches\""));
   }

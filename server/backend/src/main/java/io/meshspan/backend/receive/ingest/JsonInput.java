@@ -19,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
 
 /**
  * A stream of JSON from a request or a file, with limits and plain error messages. Messages never
@@ -79,7 +80,7 @@ public final class JsonInput {
 
   /** Reads a file in any encoding of {@link TextFile}, and closes it. */
   public static void readFile(InputStream file, Handler handler) throws IOException {
-    read(TextFile.open(file), "the file", handler);
+    TextFile.stream(file, text -> read(text, "the file", handler));
   }
 
   /** Reads the decompressed body of a request. */
@@ -90,24 +91,21 @@ public final class JsonInput {
   /** Reads a body with other items than spans. */
   public static void readBody(byte[] body, String items, Handler handler)
       throws RejectedMessageException {
-    // TextFile would inflate it without the limit for messages.
     if (body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b) {
       throw RejectedMessageException.malformed(
           "the body is gzip-compressed; unpack it, or declare it with Content-Encoding: gzip");
     }
     try {
-      read(TextFile.openRepairing(new ByteArrayInputStream(body)), "the body", handler);
+      // As in protobuf, a value that a client cut within a character must not cost the batch.
+      Reader text = TextFile.decode(new ByteArrayInputStream(body), CodingErrorAction.REPLACE);
+      read(text, "the body", handler);
     } catch (IOException e) {
       throw RejectedMessageException.malformed(
-          "the body is not JSON with "
-              + items
-              + ": "
-              + e.getMessage().replaceAll("th(is|e) file", "it"));
+          "the body is not JSON with " + items + ": " + e.getMessage().replace("the file", "it"));
     }
   }
 
-  private static void read(Reader reader, String source, Handler handler) throws IOException {
-    JsonTextFilter text = new JsonTextFilter(reader);
+  private static void read(Reader text, String source, Handler handler) throws IOException {
     try (JsonParser parser = JSON.createParser(text)) {
       try {
         if (parser.nextToken() == null) {
@@ -121,9 +119,7 @@ public final class JsonInput {
       } catch (JsonProcessingException e) {
         JsonLocation at = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
         throw new MalformedJsonException(
-            Place.of(at),
-            text.problemUpTo(at.getCharOffset())
-                .orElseGet(() -> syntaxError(parser.getParsingContext(), text, source)));
+            Place.of(at), syntaxError(parser.getParsingContext(), e, source));
       }
     }
   }
@@ -135,14 +131,18 @@ public final class JsonInput {
             .formatted(MAX_NUMBER_CHARS, MAX_NAME_CHARS, MAX_STRING_CHARS);
   }
 
-  private static String syntaxError(JsonStreamContext context, JsonTextFilter text, String source) {
+  private static String syntaxError(
+      JsonStreamContext context, JsonProcessingException e, String source) {
     if (context.inRoot()) {
-      return "found text that is not JSON; remove all text around the documents";
+      return "found text that is not JSON; remove comments and other text around the documents";
     }
     String within = context.inArray() ? "a list" : "an object";
-    return text.isAtEnd()
+    // Jackson throws JsonEOFException only for some of these.
+    return e.getOriginalMessage().startsWith("Unexpected end-of-input")
         ? source + " ends within " + within + "; it is cut off, so export or copy it again"
-        : "invalid JSON in " + within + "; check the quotes, backslashes, commas and brackets here";
+        : "invalid JSON in "
+            + within
+            + "; check the quotes, backslashes, commas, brackets and spaces here";
   }
 
   /** The tokens. Their syntax errors are translated when they leave the {@link Handler}. */
