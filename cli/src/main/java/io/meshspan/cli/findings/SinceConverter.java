@@ -1,6 +1,6 @@
 package io.meshspan.cli.findings;
 
-import io.meshspan.conventions.yaml.DurationText;
+import io.meshspan.log.text.DurationText;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;

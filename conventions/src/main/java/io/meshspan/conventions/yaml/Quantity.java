@@ -1,5 +1,6 @@
 package io.meshspan.conventions.yaml;
 
+import io.meshspan.log.text.DurationText;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.Optional;

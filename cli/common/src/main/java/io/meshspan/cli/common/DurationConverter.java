@@ -1,33 +1,18 @@
 package io.meshspan.cli.common;
 
+import io.meshspan.log.text.DurationText;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations such as {@code 90s}, {@code 5m} or {@code 1h}. */
 public class DurationConverter implements ITypeConverter<Duration> {
-  private static final Map<String, ChronoUnit> UNITS =
-      Map.of(
-          "ms",
-          ChronoUnit.MILLIS,
-          "s",
-          ChronoUnit.SECONDS,
-          "m",
-          ChronoUnit.MINUTES,
-          "h",
-          ChronoUnit.HOURS,
-          "d",
-          ChronoUnit.DAYS);
-
   private final Pattern format;
   private final String examples;
 
   public DurationConverter() {
-    this("([1-9][0-9]{0,5})([smh])", "90s, 5m or 1h");
+    this("[1-9][0-9]{0,5}[smh]", "90s, 5m or 1h");
   }
 
   private DurationConverter(String format, String examples) {
@@ -37,31 +22,30 @@ public class DurationConverter implements ITypeConverter<Duration> {
 
   @Override
   public Duration convert(String text) {
-    Matcher duration = format.matcher(text);
-    if (!duration.matches()) {
-      throw new TypeConversionException("\"" + text + "\" is not a time like " + examples);
-    }
-    return Duration.of(Long.parseLong(duration.group(1)), UNITS.get(duration.group(2)));
+    return DurationText.parse(text)
+        .filter(any -> format.matcher(text).matches())
+        .orElseThrow(
+            () -> new TypeConversionException("\"" + text + "\" is not a time like " + examples));
   }
 
   /** Parses delays such as {@code 200ms} or {@code 2s}. */
   public static final class Delay extends DurationConverter {
     public Delay() {
-      super("([1-9][0-9]{0,5})(ms|s)", "200ms or 2s");
+      super("[1-9][0-9]{0,5}(ms|s)", "200ms or 2s");
     }
   }
 
   /** Parses time ranges such as {@code 90s}, {@code 24h} or {@code 7d}. */
   public static final class Range extends DurationConverter {
     public Range() {
-      super("([1-9][0-9]{0,5})([smhd])", "90s, 5m, 24h or 7d");
+      super("[1-9][0-9]{0,5}[smhd]", "90s, 5m, 24h or 7d");
     }
   }
 
   /** Parses retention times such as {@code 90m}, {@code 36h} or {@code 14d}. */
   public static final class Retention extends DurationConverter {
     public Retention() {
-      super("([1-9][0-9]{0,4})([mhd])", "90m, 36h or 14d, with at most five digits");
+      super("[1-9][0-9]{0,4}[mhd]", "90m, 36h or 14d, with at most five digits");
     }
   }
 }

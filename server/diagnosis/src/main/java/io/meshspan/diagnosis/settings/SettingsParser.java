@@ -2,11 +2,11 @@ package io.meshspan.diagnosis.settings;
 
 import static io.meshspan.conventions.yaml.Spelling.quote;
 
-import io.meshspan.conventions.yaml.DurationText;
 import io.meshspan.conventions.yaml.InvalidYamlException;
 import io.meshspan.conventions.yaml.Quantity;
 import io.meshspan.conventions.yaml.Spelling;
 import io.meshspan.diagnosis.finding.FindingKinds;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.log.text.YamlText;
 import java.time.Duration;
 import java.util.Collection;

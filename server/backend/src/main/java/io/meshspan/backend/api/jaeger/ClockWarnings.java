@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.jaeger;
 
-import io.meshspan.backend.api.parameters.GoDuration;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.StoreWarning;
@@ -56,7 +56,7 @@ final class ClockWarnings {
             with(
                 span,
                 "clock skew adjustment disabled; not applying calculated delta of "
-                    + GoDuration.format(skews[i]));
+                    + DurationText.format(skews[i]));
       }
       spans.add(span);
     }

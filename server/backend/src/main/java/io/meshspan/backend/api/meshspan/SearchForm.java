@@ -5,10 +5,10 @@ import static io.meshspan.query.protocols.Completion.quoted;
 import static java.util.stream.Collectors.joining;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.traceql.TraceQl;
-import io.meshspan.query.traceql.ast.DurationLiteral;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.TimeRange;
@@ -77,10 +77,10 @@ record SearchForm(List<String> conditions, List<String> unknownAttributes) {
       form.conditions.add(any.size() == 1 ? any.get(0) : "(" + String.join(" || ", any) + ")");
     }
     if (query.minDurationNanos() > 0) {
-      form.conditions.add("duration >= " + DurationLiteral.text(query.minDurationNanos()));
+      form.conditions.add("duration >= " + DurationText.format(query.minDurationNanos()));
     }
     if (query.maxDurationNanos() < Long.MAX_VALUE) {
-      form.conditions.add("duration <= " + DurationLiteral.text(query.maxDurationNanos()));
+      form.conditions.add("duration <= " + DurationText.format(query.maxDurationNanos()));
     }
     return form;
   }

@@ -1,6 +1,6 @@
 package io.meshspan.query.traceql.evaluate;
 
-import io.meshspan.query.traceql.ast.DurationLiteral;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.traceql.ast.Expression;
 import io.meshspan.query.traceql.ast.PipelineStage;
 import io.meshspan.query.traceql.ast.PipelineStage.Scalar;
@@ -144,7 +144,7 @@ public final class PipelineEvaluator {
   /** Durations are formatted as text. Integers stay integers, except for averages. */
   private AttributeValue attributeValue(Scalar.Aggregate aggregate, double value, BitSet spans) {
     if (aggregate.of() instanceof Expression.FieldOf of && of.field().isDuration()) {
-      return new AttributeValue.StringValue(DurationLiteral.text((long) value));
+      return new AttributeValue.StringValue(DurationText.format((long) value));
     }
     boolean isWhole =
         !aggregate.function().equals("avg")

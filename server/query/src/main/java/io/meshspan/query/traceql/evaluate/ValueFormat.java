@@ -1,6 +1,6 @@
 package io.meshspan.query.traceql.evaluate;
 
-import io.meshspan.query.traceql.ast.DurationLiteral;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.traceql.ast.Expression;
 import io.meshspan.query.traceql.ast.Field;
 import io.meshspan.query.traceql.ast.Value;
@@ -18,7 +18,7 @@ public final class ValueFormat {
       return new AttributeValue.EmptyValue();
     }
     return field.isDuration() && value instanceof Value.IntValue nanos
-        ? new AttributeValue.StringValue(DurationLiteral.text(nanos.value()))
+        ? new AttributeValue.StringValue(DurationText.format(nanos.value()))
         : attribute(value);
   }
 

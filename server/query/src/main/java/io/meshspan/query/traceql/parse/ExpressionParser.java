@@ -1,6 +1,6 @@
 package io.meshspan.query.traceql.parse;
 
-import io.meshspan.query.traceql.ast.DurationLiteral;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.traceql.ast.Expression;
 import io.meshspan.query.traceql.ast.Expression.Binary;
 import io.meshspan.query.traceql.ast.Expression.FieldOf;
@@ -182,7 +182,10 @@ public final class ExpressionParser {
       return switch (token.kind()) {
         case INTEGER -> new Value.IntValue(Long.parseLong(token.text()));
         case REAL -> new Value.FloatValue(Double.parseDouble(token.text()));
-        default -> new Value.IntValue(DurationLiteral.nanos(token.text()));
+        default ->
+            new Value.IntValue(
+                DurationText.nanos(token.text(), DurationText.Syntax.TRACEQL)
+                    .orElseThrow(NumberFormatException::new));
       };
     } catch (NumberFormatException e) {
       throw tokens.error(token, "\"" + token.text() + "\" is neither a number nor a duration");

@@ -1,6 +1,6 @@
 package io.meshspan.query.traceql.parse;
 
-import io.meshspan.query.traceql.ast.DurationLiteral;
+import io.meshspan.log.text.DurationText;
 import io.meshspan.query.traceql.ast.Expression;
 import io.meshspan.query.traceql.ast.Field;
 import io.meshspan.query.traceql.ast.MetricsExpression;
@@ -205,7 +205,8 @@ public final class Parser {
     Token token = tokens.next();
     try {
       return token.kind() == Token.Kind.DURATION
-          ? DurationLiteral.nanos(token.text())
+          ? DurationText.nanos(token.text(), DurationText.Syntax.TRACEQL)
+              .orElseThrow(NumberFormatException::new)
           : Double.parseDouble(token.text());
     } catch (NumberFormatException e) {
       throw tokens.error(token, "\"" + token.text() + "\" is neither a number nor a duration");
