@@ -30,8 +30,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * is a list of one.
  */
 public final class YamlMap {
-  /** Word processors and chats replace straight quotes, and YAML then keeps them in the value. */
-  private static final Pattern CURLY_QUOTES = Pattern.compile("^[“‘„]([^“”]*)[”’“]$");
+  /** YAML keeps curly quotes in a value, and straight ones in a list without brackets. */
+  private static final Pattern QUOTES = Pattern.compile("^[“‘„\"']([^“”\"]*)[”’“\"']$");
 
   private final Problems problems;
   private final String file;
@@ -106,7 +106,7 @@ public final class YamlMap {
   }
 
   private static String unquoted(String text) {
-    return CURLY_QUOTES.matcher(text.strip()).replaceFirst("$1");
+    return QUOTES.matcher(text.strip()).replaceFirst("$1");
   }
 
   private static Location locate(String file, Optional<Mark> mark) {
@@ -131,6 +131,11 @@ public final class YamlMap {
 
   public boolean has(String key) {
     return entries.containsKey(key);
+  }
+
+  /** Whether the key is there, and something follows its colon. */
+  public boolean hasValue(String key) {
+    return has(key) && !isEmpty(value(key));
   }
 
   public boolean hasMapping(String key) {
@@ -232,7 +237,7 @@ public final class YamlMap {
       }
       for (String name : names) {
         String text = unquoted(name);
-        if (text.equals(name.strip()) && text.matches("(?s)|.*[\\s;\"'].*")) {
+        if (text.equals(name.strip()) && text.matches("(?s)|.*[\\s\\p{Z}\\p{Cf};\"'].*")) {
           problem(key, quote(text) + " is not one name", "write a list such as [a, \"b c\"]");
         }
         words.add(new Word(text, locate(each)));

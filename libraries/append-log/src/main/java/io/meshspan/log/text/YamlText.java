@@ -62,7 +62,9 @@ public final class YamlText {
    * @throws InvalidException at the first mistake
    */
   public static Optional<Node> parse(String text) {
-    checkSize(text);
+    if (text.length() > MAX_CHARS) {
+      throw at(text, MAX_CHARS, exceeds("the file", MAX_CHARS, "characters"), "shorten it");
+    }
     // With a smaller buffer, a long value takes quadratic time.
     LoadSettings settings =
         LoadSettings.builder()
@@ -89,13 +91,6 @@ public final class YamlText {
               ? text.indexOf(bad.getCodePoint())
               : text.length() - text.stripLeading().length();
       throw at(text, index, "invalid YAML (" + e.getMessage() + ")", "fix the syntax");
-    }
-  }
-
-  /** Throws {@link InvalidException} if the text is too long. */
-  public static void checkSize(String text) {
-    if (text.length() > MAX_CHARS) {
-      throw at(text, MAX_CHARS, exceeds("the file", MAX_CHARS, "characters"), "shorten it");
     }
   }
 

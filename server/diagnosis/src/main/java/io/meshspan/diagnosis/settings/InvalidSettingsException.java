@@ -6,10 +6,6 @@ import io.meshspan.conventions.yaml.Problem;
 public final class InvalidSettingsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  InvalidSettingsException(int line, String message) {
-    this("line " + line + ": " + message);
-  }
-
   /** Has no stack trace, which would bury the message in the log. */
   InvalidSettingsException(String message) {
     super(message, null, false, false);

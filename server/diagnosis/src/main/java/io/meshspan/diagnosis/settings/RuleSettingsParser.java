@@ -49,7 +49,7 @@ final class RuleSettingsParser {
                   "kind", "id", "subjects", "cluster", "mesh", "alert", "severity", "runbook"),
               Stream.of(Limit.values()).map(Limit::key))
           .toList();
-  private static final List<String> KEYS =
+  static final List<String> KEYS =
       Stream.concat(TUNING_KEYS.stream(), RuleParser.KEYS.stream()).distinct().toList();
 
   /** Names from spans must not choose the host. Other characters would end a link in a chat. */
@@ -58,22 +58,19 @@ final class RuleSettingsParser {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Problems problems = new Problems();
+  private final Problems problems;
   private final Map<String, FindingKind> kinds;
   private final FindingKinds registered;
   private final Map<String, List<RuleSettings.Tuning>> tunings = new HashMap<>();
 
-  RuleSettingsParser(FindingKinds registered) {
+  RuleSettingsParser(FindingKinds registered, Problems problems) {
+    this.problems = problems;
     this.registered = registered;
     this.kinds = new TreeMap<>(registered.byName());
   }
 
   /** Each step needs a valid result of the one before. Throws {@link InvalidYamlException}. */
-  RuleSettings parse(String yaml) {
-    List<YamlMap> entries =
-        YamlMap.parse(problems, "", yaml, List.of(RulesSection.KEY))
-            .map(root -> root.maps(RulesSection.KEY, KEYS))
-            .orElse(List.of());
+  RuleSettings parse(List<YamlMap> entries) {
     problems.throwIfAny();
     List<FindingKind> own = declare(entries.stream().filter(it -> it.has("evidence")).toList());
     own.forEach(each -> kinds.put(each.name(), each));

@@ -43,7 +43,7 @@ final class RuleSettingsParserTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "min-silence = 9s\nrules:\n- kind: lagging-group\n  subjects: etl-*, b\n  threshold: 60 min\n  alert: no",
+        "min-silence: 9s\nrules:\n- kind: lagging-group\n  subjects: etl-*, b\n  threshold: 60 min\n  alert: no",
         "  Rules:\r\n    - Kind: lagging_group\t\r\n# a: b\r\n      subjects: “etl-*”, “b”\r\n      threshold: '1h'\r\n      alert: FALSE\r\n  min-silence: 9s",
         "---\nrules:\n  id: finding.lagging-group\n  subjects:\n    - etl-*\n    - b\n  threshold: 1h\n  alert: off\n\nmin-silence: 9s"
       })

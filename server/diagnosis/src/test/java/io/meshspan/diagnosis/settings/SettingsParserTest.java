@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SettingsParserTest {
   private static final List<String> KINDS = List.of("cut", "slow-replica", "clock-skew");
@@ -55,29 +56,44 @@ final class SettingsParserTest {
         .isEqualTo(DiagnosisSettings.DEFAULTS);
   }
 
+  @Test
+  void namesWithoutBracketsMayBeQuoted() {
+    assertThat(parser.parse("ignore-services: batch-*, \"load test\" # a").ignoredServices())
+        .containsExactly("batch-*", "load test");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "---\n  # later\r\n", "ignore-kinds:\nignore-services:\n#  - web"})
+  void aFileWithEverythingCommentedOutHasTheDefaults(String text) {
+    assertThat(parser.parse(text)).isEqualTo(DiagnosisSettings.DEFAULTS);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '`',
       textBlock =
           """
-          min-silence 30s                     | line 2: "min-silence 30s" is not a setting
-          threshold: 3                        | line 2: unknown setting "threshold"; use one of ignore-kinds,
+          min-silence 30s                     | line 2: expected "ignore-kinds:"; begin with that, and put a space after each colon
+          min-silence = 30s                   | line 2: expected "ignore-kinds:"
+          threshold: 3                        | line 2: unknown key "threshold"; use one of ignore-kinds,
           ignore-kinds:~- cut~- crash         | line 4: unknown kind "crash"; use one of affected-service, blocked-threads,
           min-silence: 30                     | line 2: min-silence cannot be "30"; write a time with its unit
           min-silence: 0s                     | line 2: min-silence cannot be "0s"
           min-silence: -5s                    | line 2: min-silence cannot be "-5s"
           min-silence: 2h                     | line 2: min-silence cannot be "2h"
-          min-silence:                        | line 2: min-silence has no value
+          min-silence:                        | line 2: min-silence takes one value
           min-silence: 5s~minSilence: 6s      | line 3: min-silence is already set in line 2
           min-error-share: 20                 | line 2: min-error-share cannot be "20"
-          min-error-share: 0,2                | line 2: min-error-share takes one value
-          ignore-services: web db             | line 2: "web db" has a space
-          ignore-services: web;db             | line 2: "web;db" is not one value
-          ignore-services: a, min-silence: 5s | line 2: "min-silence: 5s" is not one value
-          ignore-services: [a,~min-silence: 5s | line 2: the list of ignore-services is not closed
-          ignore-services: [a                 | line 2: the list of ignore-services is not closed
-          ignore-services: "a                 | line 2: a quote is not closed
+          min-error-share: 0,2                | line 2: min-error-share cannot be "0,2"
+          ignore-services: web db             | line 2: "web db" is not one name
+          ignore-services: web;db             | line 2: "web;db" is not one name
+          ignore-services: a, min-silence: 5s | line 2: invalid YAML
+          ignore-services: [a,~min-silence: 5s | line 3: invalid YAML
+          ignore-services: [a                 | line 2: invalid YAML
+          ignore-services: "a                 | line 2: invalid YAML
+          ignore-services: web\u200b          | line 2: "web\u200b" is not one name
+          ignore-services: web\u00a0          | line 2: "web\u00a0" is not one name
           ignore-services: ""                 | line 2: a name is empty
           """)
   void aMistakeNamesItsLine(String text, String message) {
@@ -155,18 +171,22 @@ final class SettingsParserTest {
   }
 
   private String entry(String key, String value) {
-    return pick("", "  ", "\n# a: [\n")
+    return pick("", "\n# a: [\n")
         + pick(key, key.replace('-', '_'), key.toUpperCase(Locale.ROOT))
-        + pick(": ", ":", " = ", ":\t")
+        + pick(": ", " : ", ":   ")
         + value
         + pick("", " ", " # it's so, isn't it");
   }
 
   private String list(Collection<String> names) {
     List<String> words =
-        names.stream().map(name -> pick("N", "\"N\"", "'N'", "“N”").replace("N", name)).toList();
+        names.stream()
+            .map(
+                name ->
+                    pick(name.equals("*") ? "'N'" : "N", "\"N\"", "'N'", "“N”").replace("N", name))
+            .toList();
     return pick(
-        String.join(", ", words),
+        String.join(", ", words).replaceFirst("^[\"'](.*?)[\"']", "“$1”"),
         "[" + String.join(",", words) + "]",
         "[\n  " + String.join(",\n  ", words) + "\n]",
         words.stream().map(word -> "\n  - " + word).collect(Collectors.joining()));
