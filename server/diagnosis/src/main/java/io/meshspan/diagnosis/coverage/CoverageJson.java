@@ -57,12 +57,9 @@ public final class CoverageJson {
         json.path("entryPoints").valueStream().map(EntrySummary::ofJson).toList());
   }
 
-  /** An older backend writes no sentences. */
   private static BlindSpot blindSpot(BlindSpot.Reason reason, JsonNode json) {
-    BlindSpot counted =
-        new BlindSpot(reason, json.path("blindSpots").path(reason.label()).asLong());
-    String sentence = json.path("sentences").path(reason.label()).asText(counted.sentence());
-    return new BlindSpot(reason, counted.count(), sentence);
+    long count = json.path("blindSpots").path(reason.label()).asLong();
+    return new BlindSpot(reason, count, json.path("sentences").path(reason.label()).asText());
   }
 
   private static RuleHealth rule(JsonNode row) {
