@@ -2,7 +2,6 @@ package io.meshspan.backend.receive.otlp;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonObject;
@@ -10,6 +9,7 @@ import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedMessageException;
 import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
+import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,15 +45,14 @@ public final class DiscardedMetrics implements SignalDecoder {
     try {
       in.readMessages(
           1, () -> in.readMessages(2, () -> in.readMessages(2, () -> metric(in, points))));
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       throw RejectedMessageException.malformed(
           "the message is not an ExportMetricsServiceRequest: " + e.getMessage());
     }
     return reject(points.sum());
   }
 
-  private static void metric(ProtobufWireReader in, LongAdder points)
-      throws InvalidProtocolBufferException {
+  private static void metric(ProtobufWireReader in, LongAdder points) throws IOException {
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       if (DATA_FIELDS.contains(tag >>> 3) && (tag & 7) == ProtobufWireReader.BYTES) {
         int outer = in.enter();

@@ -1,6 +1,6 @@
 package io.meshspan.backend.receive.otlp;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -36,11 +36,10 @@ final class InternTable<T> {
   }
 
   interface Decoder<T> {
-    T decode(int from, int length) throws InvalidProtocolBufferException;
+    T decode(int from, int length) throws IOException;
   }
 
-  T get(byte[] bytes, int from, int length, Decoder<T> decoder)
-      throws InvalidProtocolBufferException {
+  T get(byte[] bytes, int from, int length, Decoder<T> decoder) throws IOException {
     if (length > maxLength) {
       return decoder.decode(from, length);
     }

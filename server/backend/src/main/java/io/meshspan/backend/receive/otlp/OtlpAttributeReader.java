@@ -11,6 +11,7 @@ import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.AttributeValue.ArrayValue;
 import io.meshspan.store.model.AttributeValue.EmptyValue;
 import io.meshspan.store.model.AttributeValue.MapValue;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,18 +56,17 @@ final class OtlpAttributeReader {
   }
 
   /** Reads a string that most messages repeat, such as a key or a span name. */
-  String name() throws InvalidProtocolBufferException {
+  String name() throws IOException {
     return interned(tables.names, in.length());
   }
 
-  String text() throws InvalidProtocolBufferException {
+  String text() throws IOException {
     int length = in.length();
     return interned(
         length <= OtlpInternTables.SHORT_TEXT_BYTES ? tables.texts : tables.longTexts, length);
   }
 
-  private String interned(InternTable<String> table, int length)
-      throws InvalidProtocolBufferException {
+  private String interned(InternTable<String> table, int length) throws IOException {
     int from = in.position();
     in.seek(from + length);
     return length == 0 ? "" : table.get(in.bytes(), from, length, textDecoder);
@@ -88,7 +88,7 @@ final class OtlpAttributeReader {
   }
 
   /** Reads an attribute and pushes it on the stack. */
-  void push() throws InvalidProtocolBufferException {
+  void push() throws IOException {
     int length = in.length();
     int from = in.position();
     push(tables.attributes.get(in.bytes(), from, length, attributeDecoder));
@@ -102,7 +102,7 @@ final class OtlpAttributeReader {
     stack[size++] = attribute;
   }
 
-  private Attribute decodeAttribute(int from, int length) throws InvalidProtocolBufferException {
+  private Attribute decodeAttribute(int from, int length) throws IOException {
     in.seek(from);
     int outer = in.enter(length);
     Attribute attribute = entry(MAX_DEPTH);
@@ -110,7 +110,7 @@ final class OtlpAttributeReader {
     return attribute;
   }
 
-  private Attribute entry(int depth) throws InvalidProtocolBufferException {
+  private Attribute entry(int depth) throws IOException {
     String key = "";
     AttributeValue value = EMPTY;
     tooDeep |= depth == 0;
@@ -125,13 +125,12 @@ final class OtlpAttributeReader {
   }
 
   /** Reads a value without a key. */
-  AttributeValue value() throws InvalidProtocolBufferException {
+  AttributeValue value() throws IOException {
     return value(EMPTY, MAX_DEPTH);
   }
 
   /** Reads a value. By protobuf's rules, a repeated field is merged with the previous value. */
-  private AttributeValue value(AttributeValue previous, int depth)
-      throws InvalidProtocolBufferException {
+  private AttributeValue value(AttributeValue previous, int depth) throws IOException {
     if (depth == 0) {
       tooDeep = true;
       in.skip(BYTES);
@@ -160,8 +159,7 @@ final class OtlpAttributeReader {
     return value;
   }
 
-  private ArrayValue array(AttributeValue previous, int depth)
-      throws InvalidProtocolBufferException {
+  private ArrayValue array(AttributeValue previous, int depth) throws IOException {
     List<AttributeValue> values = new ArrayList<>();
     if (previous instanceof ArrayValue array) {
       checkCopies(array.values().size());
@@ -179,7 +177,7 @@ final class OtlpAttributeReader {
     return new ArrayValue(values);
   }
 
-  private MapValue map(AttributeValue previous, int depth) throws InvalidProtocolBufferException {
+  private MapValue map(AttributeValue previous, int depth) throws IOException {
     int base = size;
     if (previous instanceof MapValue map) {
       checkCopies(map.entries().size());
@@ -191,7 +189,7 @@ final class OtlpAttributeReader {
     return new MapValue(popTo(base));
   }
 
-  private void checkCopies(int count) throws InvalidProtocolBufferException {
+  private void checkCopies(int count) throws IOException {
     copied += count;
     if (copied > MAX_COPIED) {
       throw new InvalidProtocolBufferException("lists are split into too many fields");

@@ -2,7 +2,6 @@ package io.meshspan.backend.receive.otlp;
 
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
@@ -16,6 +15,7 @@ import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -42,7 +42,7 @@ public final class OtlpDecoder implements SignalDecoder {
       RequestReader request = new RequestReader(message);
       request.read(request::span);
       return request.batch;
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       throw RejectedMessageException.malformed(
           "the message is not an ExportTraceServiceRequest: " + e.getMessage());
     }
@@ -65,20 +65,19 @@ public final class OtlpDecoder implements SignalDecoder {
   }
 
   /** Reads an {@code ExportLogsServiceRequest}, which has the same envelope. */
-  void readLogs(byte[] message, LogBatch logs) throws InvalidProtocolBufferException {
+  void readLogs(byte[] message, LogBatch logs) throws IOException {
     RequestReader request = new RequestReader(message);
     request.read(new OtlpLogReader(request.in, request.attributes, limits.spanBytes(), logs)::read);
   }
 
   /** Reads a span or a log record. A resource or scope is empty if it is nested too deeply. */
   private interface ItemReader {
-    void read(Optional<Resource> resource, Optional<Scope> scope)
-        throws InvalidProtocolBufferException;
+    void read(Optional<Resource> resource, Optional<Scope> scope) throws IOException;
   }
 
   /** Reads a resource or a scope at a position. */
   private interface SharedFieldReader<T> {
-    T read(OtlpResourceReader in, int from, int length) throws InvalidProtocolBufferException;
+    T read(OtlpResourceReader in, int from, int length) throws IOException;
   }
 
   private final class RequestReader {
@@ -95,23 +94,21 @@ public final class OtlpDecoder implements SignalDecoder {
       this.spans = new OtlpSpanReader(in, attributes);
     }
 
-    void read(ItemReader items) throws InvalidProtocolBufferException {
+    void read(ItemReader items) throws IOException {
       in.readMessages(1, () -> resourceItems(items));
     }
 
-    private void resourceItems(ItemReader items) throws InvalidProtocolBufferException {
+    private void resourceItems(ItemReader items) throws IOException {
       Optional<Resource> resource = sharedField(tables.resources, OtlpResourceReader::resource);
       in.readMessages(2, () -> scopeItems(resource, items));
     }
 
-    private void scopeItems(Optional<Resource> resource, ItemReader items)
-        throws InvalidProtocolBufferException {
+    private void scopeItems(Optional<Resource> resource, ItemReader items) throws IOException {
       Optional<Scope> scope = sharedField(tables.scopes, OtlpResourceReader::scope);
       in.readMessages(2, () -> items.read(resource, scope));
     }
 
-    private void span(Optional<Resource> resource, Optional<Scope> scope)
-        throws InvalidProtocolBufferException {
+    private void span(Optional<Resource> resource, Optional<Scope> scope) throws IOException {
       if (in.remaining() > limits.spanBytes()) {
         batch.reject(RejectReason.TOO_LARGE, serviceOf(resource));
         return;
@@ -138,7 +135,7 @@ public final class OtlpDecoder implements SignalDecoder {
      * be merged.
      */
     private <T> T sharedField(InternTable<T> table, SharedFieldReader<T> reader)
-        throws InvalidProtocolBufferException {
+        throws IOException {
       int start = in.position();
       int from = start;
       int length = 0;
@@ -167,8 +164,7 @@ public final class OtlpDecoder implements SignalDecoder {
     }
 
     /** Concatenates the parts of field 1. Each of them has to be a valid message. */
-    private byte[] merge(int start, SharedFieldReader<?> reader)
-        throws InvalidProtocolBufferException {
+    private byte[] merge(int start, SharedFieldReader<?> reader) throws IOException {
       ByteArrayOutputStream merged = new ByteArrayOutputStream();
       in.seek(start);
       for (int tag = in.tag(); tag != 0; tag = in.tag()) {

@@ -2,7 +2,6 @@ package io.meshspan.backend.receive.otlp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.meshspan.backend.receive.ingest.JsonObject;
 import io.meshspan.backend.receive.ingest.JsonScalars;
@@ -16,6 +15,7 @@ import io.meshspan.store.model.Scope;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
+import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -94,7 +94,7 @@ final class OtlpJsonDecoder implements OtlpObjects {
   /** Reads a message; empty if it is nested too deeply. */
   private interface MessageReader<T> {
     Optional<T> read(ProtobufWireReader in, OtlpAttributeReader attributes)
-        throws InvalidProtocolBufferException, RejectedSpanException;
+        throws IOException, RejectedSpanException;
   }
 
   private <T> T decode(MessageLite message, MessageReader<T> reader) throws RejectedSpanException {
@@ -103,7 +103,7 @@ final class OtlpJsonDecoder implements OtlpObjects {
       return reader
           .read(in, new OtlpAttributeReader(in, tables))
           .orElseThrow(() -> new RejectedSpanException(RejectReason.TOO_DEEP));
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       // The message is well-formed, so it has exceeded a limit of the reader.
       throw new RejectedSpanException(RejectReason.TOO_LARGE);
     }

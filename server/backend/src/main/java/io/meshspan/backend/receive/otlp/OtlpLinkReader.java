@@ -3,7 +3,6 @@ package io.meshspan.backend.receive.otlp;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
@@ -12,6 +11,7 @@ import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +55,7 @@ final class OtlpLinkReader {
     }
   }
 
-  void read() throws InvalidProtocolBufferException {
+  void read() throws IOException {
     traceId.clear();
     spanId.clear();
     String traceState = "";

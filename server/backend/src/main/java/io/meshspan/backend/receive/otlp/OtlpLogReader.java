@@ -5,7 +5,6 @@ import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED32;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.logs.LogBatch;
 import io.meshspan.backend.receive.logs.LogSeverity;
@@ -16,6 +15,7 @@ import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +23,7 @@ import java.util.Optional;
 /** Reads the {@code LogRecord} of OTLP's {@code logs.proto}. Not thread-safe. */
 record OtlpLogReader(
     ProtobufWireReader in, OtlpAttributeReader attributes, int maxBytes, LogBatch batch) {
-  void read(Optional<Resource> resource, Optional<Scope> scope)
-      throws InvalidProtocolBufferException {
+  void read(Optional<Resource> resource, Optional<Scope> scope) throws IOException {
     if (in.remaining() > maxBytes) {
       batch.reject(RejectReason.LOG_LIMIT);
       return;

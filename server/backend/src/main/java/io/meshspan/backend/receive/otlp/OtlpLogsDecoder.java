@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.JsonInput;
 import io.meshspan.backend.receive.ingest.JsonObject;
@@ -42,7 +41,7 @@ public record OtlpLogsDecoder(OtlpDecoder envelope, Clock clock) implements Sign
     try {
       envelope.readLogs(protobuf, batch);
       return batch.finish();
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       throw RejectedMessageException.malformed(
           "the message is not an ExportLogsServiceRequest: " + e.getMessage());
     }

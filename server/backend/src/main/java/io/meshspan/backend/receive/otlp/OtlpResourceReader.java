@@ -2,10 +2,10 @@ package io.meshspan.backend.receive.otlp;
 
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.protobuf.ProtobufWireReader;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Scope;
+import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,7 @@ final class OtlpResourceReader {
     this.attributes = attributes;
   }
 
-  Optional<Resource> resource(int from, int length) throws InvalidProtocolBufferException {
+  Optional<Resource> resource(int from, int length) throws IOException {
     int base = attributes.size();
     in.seek(from);
     int outer = in.enter(length);
@@ -38,7 +38,7 @@ final class OtlpResourceReader {
   }
 
   /** Validates an entity reference, which is not stored. */
-  private void entity() throws InvalidProtocolBufferException {
+  private void entity() throws IOException {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {
@@ -49,7 +49,7 @@ final class OtlpResourceReader {
     in.leave(outer);
   }
 
-  Optional<Scope> scope(int from, int length) throws InvalidProtocolBufferException {
+  Optional<Scope> scope(int from, int length) throws IOException {
     String name = "";
     String version = "";
     int base = attributes.size();

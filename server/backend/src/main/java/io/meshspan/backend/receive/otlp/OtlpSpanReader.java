@@ -5,7 +5,6 @@ import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED32;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.backend.receive.protobuf.IdReader;
@@ -20,6 +19,7 @@ import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,7 @@ final class OtlpSpanReader {
   }
 
   /** Reads the current message to its end. */
-  void read() throws InvalidProtocolBufferException {
+  void read() throws IOException {
     clear();
     int base = attributeReader.size();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
@@ -94,7 +94,7 @@ final class OtlpSpanReader {
     eventError = Optional.empty();
   }
 
-  private void field(int tag) throws InvalidProtocolBufferException {
+  private void field(int tag) throws IOException {
     switch (tag) {
       case 1 << 3 | BYTES -> traceId.read();
       case 2 << 3 | BYTES -> spanId.read();
@@ -115,7 +115,7 @@ final class OtlpSpanReader {
     }
   }
 
-  private void event() throws InvalidProtocolBufferException {
+  private void event() throws IOException {
     long time = 0;
     String eventName = "";
     int dropped = 0;
@@ -138,7 +138,7 @@ final class OtlpSpanReader {
     }
   }
 
-  private void status() throws InvalidProtocolBufferException {
+  private void status() throws IOException {
     int outer = in.enter();
     for (int tag = in.tag(); tag != 0; tag = in.tag()) {
       switch (tag) {

@@ -1,10 +1,10 @@
 package io.meshspan.backend.receive.protobuf;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.RejectReason;
 import io.meshspan.backend.receive.ingest.RejectedSpanException;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Reads ids of any length without allocating. Not thread-safe. */
@@ -26,14 +26,14 @@ public final class IdReader {
   }
 
   /** Reads the next field, which replaces the previous one. */
-  public void read() throws InvalidProtocolBufferException {
+  public void read() throws IOException {
     length = in.length();
-    int from = in.position();
+    int end = in.position() + length;
     if (length == TRACE_BYTES || length == SPAN_BYTES) {
-      first = in.bigEndian(from);
-      second = length == TRACE_BYTES ? in.bigEndian(from + SPAN_BYTES) : 0;
+      first = Long.reverseBytes(in.fixed64());
+      second = length == TRACE_BYTES ? Long.reverseBytes(in.fixed64()) : 0;
     }
-    in.seek(from + length);
+    in.seek(end);
   }
 
   public boolean matches(TraceId id) {

@@ -4,7 +4,6 @@ import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.BYTES;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.FIXED64;
 import static io.meshspan.backend.receive.protobuf.ProtobufWireReader.VARINT;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.meshspan.backend.receive.ingest.DecodedBatch;
 import io.meshspan.backend.receive.ingest.ReceiveLimits;
 import io.meshspan.backend.receive.ingest.RejectReason;
@@ -41,8 +40,7 @@ public final class ZipkinProtobufDecoder {
     return batch;
   }
 
-  private void addSpan(ProtobufWireReader in, DecodedBatch batch)
-      throws InvalidProtocolBufferException {
+  private void addSpan(ProtobufWireReader in, DecodedBatch batch) throws IOException {
     if (in.remaining() > limits.spanBytes()) {
       batch.reject(RejectReason.TOO_LARGE, 1);
       return;
@@ -54,8 +52,7 @@ public final class ZipkinProtobufDecoder {
     }
   }
 
-  private static ZipkinSpan span(ProtobufWireReader in)
-      throws InvalidProtocolBufferException, RejectedSpanException {
+  private static ZipkinSpan span(ProtobufWireReader in) throws IOException, RejectedSpanException {
     ZipkinSpan span = new ZipkinSpan().shared(Shared.NO);
     IdReader traceId = new IdReader(in);
     IdReader parentId = new IdReader(in);
@@ -87,8 +84,7 @@ public final class ZipkinProtobufDecoder {
         .remote(remote);
   }
 
-  private static Annotation annotation(ProtobufWireReader in)
-      throws InvalidProtocolBufferException {
+  private static Annotation annotation(ProtobufWireReader in) throws IOException {
     long timestamp = 0;
     String value = "";
     int outer = in.enter();
@@ -103,8 +99,7 @@ public final class ZipkinProtobufDecoder {
     return new Annotation(signed(timestamp), value);
   }
 
-  private static void addTag(ProtobufWireReader in, ZipkinSpan span)
-      throws InvalidProtocolBufferException {
+  private static void addTag(ProtobufWireReader in, ZipkinSpan span) throws IOException {
     String key = "";
     String value = "";
     int outer = in.enter();
@@ -119,7 +114,7 @@ public final class ZipkinProtobufDecoder {
     span.tag(key, value);
   }
 
-  private static Endpoint endpoint(ProtobufWireReader in) throws InvalidProtocolBufferException {
+  private static Endpoint endpoint(ProtobufWireReader in) throws IOException {
     String service = "";
     String ipv4 = "";
     String ipv6 = "";

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +32,6 @@ final class OtlpDecoderTest {
 
   private static final String MALFORMED = "malformed";
   private static final String INVALID_TEXT = "invalid UTF-8";
-  private static final String LONG_VARINT = "a varint is longer than ten bytes";
 
   private final OtlpDecoder ours = new OtlpDecoder(LIMITS);
   private final GeneratedDecoder theirs = new GeneratedDecoder(LIMITS);
@@ -75,8 +73,8 @@ final class OtlpDecoderTest {
         byte[] request = mutator.mutate(whole, whole);
         String expected = read(theirs::parse, request);
         String actual = read(ours::decode, request);
-        // Protobuf's reader accepts some long varints, and does not repair text.
-        if (!actual.equals(LONG_VARINT) && !expected.equals(INVALID_TEXT)) {
+        // Protobuf's reader does not repair text.
+        if (!expected.equals(INVALID_TEXT)) {
           assertThat(actual).as(() -> hex(request)).isEqualTo(expected);
         }
         malformed += expected.equals(MALFORMED) ? 1 : 0;
@@ -118,10 +116,7 @@ final class OtlpDecoderTest {
       DecodedBatch batch = parser.decode(request);
       return new ArrayList<>(batch.spans()) + " " + batch.rejected();
     } catch (RejectedMessageException e) {
-      return Stream.of(LONG_VARINT, INVALID_TEXT)
-          .filter(e.getMessage()::contains)
-          .findFirst()
-          .orElse(MALFORMED);
+      return e.getMessage().contains(INVALID_TEXT) ? INVALID_TEXT : MALFORMED;
     }
   }
 
