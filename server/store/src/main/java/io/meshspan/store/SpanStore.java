@@ -4,7 +4,6 @@ import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanFragment;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import java.util.function.Predicate;
  * <pre>{@code
  * try (SpanStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
  *   store.append(batch);
- *   FoundTraces found = store.search(TraceQuery.newest(20, TimeRange.ALWAYS).ofService("node-1"));
+ *   Optional<Trace> trace = store.trace(id);
  * }
  * }</pre>
  *
@@ -56,20 +55,6 @@ public interface SpanStore extends AutoCloseable {
 
   /** The earliest start of a stored span, in nanoseconds since 1970. */
   OptionalLong earliestStart();
-
-  /** The matching traces, newest first. */
-  default FoundTraces search(TraceQuery query) {
-    List<Trace> found = new ArrayList<>();
-    scan(
-        new TraceFilter(query.range(), query.predicate()),
-        trace -> {
-          found.add(trace);
-          return found.size() > query.limit() ? TraceVisitor.Next.STOP : TraceVisitor.Next.CONTINUE;
-        });
-    return found.size() > query.limit()
-        ? new FoundTraces(found.subList(0, query.limit()), FoundTraces.Coverage.LIMITED)
-        : new FoundTraces(found, FoundTraces.Coverage.COMPLETE);
-  }
 
   /**
    * Passes matching traces to a visitor, newest first, each once. Traces that change during the

@@ -3,7 +3,6 @@ package io.meshspan.store;
 import static java.util.Objects.requireNonNull;
 
 import io.meshspan.store.model.ServiceInstance;
-import io.meshspan.store.model.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,9 +80,5 @@ public record TraceQuery(
     }
     all.add(condition);
     return new SpanPredicate.All(all);
-  }
-
-  public boolean matches(Span span) {
-    return range.contains(span.startEpochNanos()) && predicate().test(span);
   }
 }

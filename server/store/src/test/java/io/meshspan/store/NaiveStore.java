@@ -1,6 +1,5 @@
 package io.meshspan.store;
 
-import io.meshspan.store.FoundTraces.Coverage;
 import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
@@ -97,19 +96,6 @@ public final class NaiveStore implements SpanStore {
                                 .thenComparing(Span::kind)
                                 .thenComparing(Span::service))
                         .toList()));
-  }
-
-  @Override
-  public FoundTraces search(TraceQuery query) {
-    List<Trace> matching =
-        traces.keySet().stream()
-            .map(id -> trace(id).orElseThrow())
-            .filter(trace -> trace.spans().stream().anyMatch(query::matches))
-            .sorted(NEWEST_FIRST)
-            .toList();
-    return matching.size() > query.limit()
-        ? new FoundTraces(matching.subList(0, query.limit()), Coverage.LIMITED)
-        : new FoundTraces(matching, Coverage.COMPLETE);
   }
 
   @Override

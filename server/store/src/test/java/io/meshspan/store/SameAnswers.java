@@ -49,7 +49,9 @@ public final class SameAnswers {
    */
   public static void assertSameResults(SpanStore store, SpanStore model, GeneratedHistory history) {
     TraceQuery query = history.query();
-    assertThat(store.search(query)).as("%s", query).isEqualTo(model.search(query));
+    assertThat(FoundTraces.search(store, query))
+        .as("%s", query)
+        .isEqualTo(FoundTraces.search(model, query));
     TraceFilter filter = history.filter();
     List<Trace> visited = visited(store, filter);
     assertThat(visited).as("%s", filter).containsAll(visited(model, filter));

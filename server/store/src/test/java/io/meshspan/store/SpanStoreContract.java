@@ -226,7 +226,7 @@ public abstract class SpanStoreContract {
       store.append(List.of(span(2, 500)));
       store.append(List.of(of(new TraceId(2, 2), 1, 300)));
       store.append(List.of(span(1, 100)));
-      FoundTraces all = store.search(TraceQuery.newest(10, TimeRange.ALWAYS));
+      FoundTraces all = FoundTraces.search(store, TraceQuery.newest(10, TimeRange.ALWAYS));
       assertThat(all.traces())
           .extracting(trace -> trace.id().low() + "@" + trace.startEpochNanos())
           .containsExactly("2@300", "1@100");
@@ -264,7 +264,7 @@ public abstract class SpanStoreContract {
           .forEach(
               (predicate, ids) -> {
                 TraceQuery query = TraceQuery.newest(9, TimeRange.ALWAYS).having(predicate);
-                assertThat(store.search(query).traces())
+                assertThat(FoundTraces.search(store, query).traces())
                     .as("%s", predicate)
                     .extracting(trace -> trace.id().low())
                     .containsExactlyInAnyOrderElementsOf(ids);
@@ -301,7 +301,7 @@ public abstract class SpanStoreContract {
           .forEach(
               (predicate, ids) -> {
                 TraceQuery query = TraceQuery.newest(9, TimeRange.ALWAYS).having(predicate);
-                assertThat(store.search(query).traces())
+                assertThat(FoundTraces.search(store, query).traces())
                     .extracting(trace -> trace.id().low())
                     .containsExactlyInAnyOrderElementsOf(ids);
                 List<Long> summed = new ArrayList<>();
@@ -341,16 +341,18 @@ public abstract class SpanStoreContract {
       store.append(List.of(failed, tagged));
       TraceQuery any = TraceQuery.newest(10, TimeRange.ALWAYS);
       assertThat(
-              store.search(any.having(SpanPredicate.OnAttribute.ofText("raft.term", "7"))).traces())
-          .hasSize(1);
-      assertThat(
-              store
-                  .search(any.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR))))
+              FoundTraces.search(
+                      store, any.having(SpanPredicate.OnAttribute.ofText("raft.term", "7")))
                   .traces())
           .hasSize(1);
       assertThat(
-              store
-                  .search(
+              FoundTraces.search(
+                      store, any.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR))))
+                  .traces())
+          .hasSize(1);
+      assertThat(
+              FoundTraces.search(
+                      store,
                       any.having(new SpanPredicate.OnStatus(Set.of(Status.Code.ERROR)))
                           .having(SpanPredicate.OnAttribute.ofText("raft.term", "7")))
                   .traces())
@@ -376,15 +378,15 @@ public abstract class SpanStoreContract {
       }
       TraceQuery query = TraceQuery.newest(9, new TimeRange(10, 10));
       assertThat(
-              store
-                  .search(
+              FoundTraces.search(
+                      store,
                       query
                           .having(SpanPredicate.OnAttribute.ofText("done", "yes"))
                           .having(SpanPredicate.OnAttribute.ofText("late", "yes"))
                           .withDuration(50, 50))
                   .traces())
           .hasSize(1);
-      assertThat(store.search(query.withDuration(0, 1)).traces()).isEmpty();
+      assertThat(FoundTraces.search(store, query.withDuration(0, 1)).traces()).isEmpty();
       assertThat(store.services()).containsExactly("shop");
       assertThat(store.operations("shop")).containsExactly(new Operation("job", SpanKind.CLIENT));
     }
@@ -486,7 +488,8 @@ public abstract class SpanStoreContract {
   private static int traceStatesOfOddSize(SpanStore store, int searches) {
     int odd = 0;
     for (int i = 0; i < searches; i++) {
-      for (Trace trace : store.search(TraceQuery.newest(10, TimeRange.ALWAYS)).traces()) {
+      for (Trace trace :
+          FoundTraces.search(store, TraceQuery.newest(10, TimeRange.ALWAYS)).traces()) {
         odd += trace.spans().size() % 2;
       }
     }

@@ -1,6 +1,7 @@
 package io.meshspan.query.protocols;
 
 import io.meshspan.query.QueryService;
+import io.meshspan.store.FoundTraces;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceQuery;
@@ -27,7 +28,9 @@ public final class StoredSpans implements AutoCloseable {
   /** Appends the spans so far to another store, in one batch. */
   void copyTo(SpanStore other) {
     other.append(
-        store.search(TraceQuery.newest((int) spans, TimeRange.ALWAYS)).traces().stream()
+        FoundTraces.search(store, TraceQuery.newest((int) spans, TimeRange.ALWAYS))
+            .traces()
+            .stream()
             .flatMap(trace -> trace.spans().stream())
             .toList());
   }

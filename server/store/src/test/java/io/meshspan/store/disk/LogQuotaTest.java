@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.store.AppendOutcome.Reason;
 import io.meshspan.store.AppendOutcome.Refused;
 import io.meshspan.store.AppendOutcome.Stored;
+import io.meshspan.store.FoundTraces;
 import io.meshspan.store.LogMergingStore;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreCounts;
@@ -83,7 +84,8 @@ final class LogQuotaTest {
   }
 
   private static void assertOnlyOldRecordsAreGone(SpanStore store) {
-    assertThat(store.search(TraceQuery.newest(1_000, TimeRange.ALWAYS)).traces()).hasSize(SPANS);
+    assertThat(FoundTraces.search(store, TraceQuery.newest(1_000, TimeRange.ALWAYS)).traces())
+        .hasSize(SPANS);
     assertThat(eventsOf(store, 1)).isEmpty();
     assertThat(eventsOf(store, SPANS)).hasSize(1);
     assertThat(store.counts())
@@ -144,7 +146,7 @@ final class LogQuotaTest {
     }
     try (SpanStore again = new LogMergingStore(TestStores.open(directory, options))) {
       assertThat(again.counts()).isEqualTo(new StoreCounts(SPANS, SPANS, 0, SPANS, 0));
-      assertThat(again.search(TraceQuery.newest(1_000, TimeRange.ALWAYS)).traces())
+      assertThat(FoundTraces.search(again, TraceQuery.newest(1_000, TimeRange.ALWAYS)).traces())
           .hasSize(SPANS)
           .allSatisfy(trace -> assertThat(trace.spans().get(0).events()).hasSize(1));
     }
