@@ -14,10 +14,6 @@ public record Aggregation(Function function, double unit, List<Double> quantiles
     quantiles = List.copyOf(quantiles);
   }
 
-  public static Aggregation of(Function function, double unit) {
-    return new Aggregation(function, unit, List.of());
-  }
-
   /** The functions of TraceQL. */
   public enum Function {
     RATE,

@@ -123,7 +123,7 @@ final class SeriesTableTest {
   void limitsGroups() {
     SeriesTable table =
         new SeriesTable(
-            Aggregation.of(Function.COUNT_OVER_TIME, 1),
+            new Aggregation(Function.COUNT_OVER_TIME, 1, List.of()),
             List.of("a"),
             GRID,
             new SeriesLimits(2, 0));
@@ -141,7 +141,7 @@ final class SeriesTableTest {
     TimeGrid fine = new TimeGrid(0, 10_000, 1);
     SeriesTable table =
         new SeriesTable(
-            Aggregation.of(Function.COUNT_OVER_TIME, 1),
+            new Aggregation(Function.COUNT_OVER_TIME, 1, List.of()),
             List.of("a"),
             fine,
             new SeriesLimits(1_000, 0));

@@ -17,8 +17,4 @@ public record SegmentLineage(
     replaces = List.copyOf(replaces);
     revisedTraces = List.copyOf(revisedTraces);
   }
-
-  public SegmentLineage(long newTraces, int level, List<Long> replaces) {
-    this(newTraces, level, replaces, List.of());
-  }
 }

@@ -159,7 +159,7 @@ final class DamagedFilesTest {
       for (int first = 0; first < BATCHES; first += 4) {
         writer.add(NumberedSpans.trace(first), spans(first, first + 4));
       }
-      writer.finish(new SegmentLineage(BATCHES / 4, 0, List.of()));
+      writer.finish(new SegmentLineage(BATCHES / 4, 0, List.of(), List.of()));
     }
     return bytes.toByteArray();
   }

@@ -90,7 +90,7 @@ final class RelatedColumnsTest {
       for (Span span : spans) {
         writer.add(span.traceId(), List.of(span));
       }
-      writer.finish(new SegmentLineage(spans.size(), 0, List.of()));
+      writer.finish(new SegmentLineage(spans.size(), 0, List.of(), List.of()));
     }
     Path file = Files.createTempFile(directory, "segment", null);
     Files.write(file, written.toByteArray());

@@ -63,7 +63,7 @@ final class SegmentParts {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(file::write)) {
       writer.add(spans.get(0).traceId(), spans);
-      writer.finish(new SegmentLineage(1, 0, List.of()));
+      writer.finish(new SegmentLineage(1, 0, List.of(), List.of()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

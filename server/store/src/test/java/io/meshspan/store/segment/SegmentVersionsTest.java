@@ -70,7 +70,7 @@ final class SegmentVersionsTest {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     try (SegmentWriter writer = new SegmentWriter(written::write)) {
       writer.add(TRACE, List.of(SPAN));
-      writer.finish(new SegmentLineage(1, 0, List.of()));
+      writer.finish(new SegmentLineage(1, 0, List.of(), List.of()));
     }
     ByteBuffer bytes = ByteBuffer.wrap(written.toByteArray());
     int end = bytes.capacity();

@@ -35,7 +35,7 @@ public final class TestSegments {
       for (List<Span> spans : traces) {
         writer.add(spans.get(0).traceId(), spans);
       }
-      writer.finish(new SegmentLineage(traces.size(), 0, List.of()));
+      writer.finish(new SegmentLineage(traces.size(), 0, List.of(), List.of()));
     }
     return file.toByteArray();
   }

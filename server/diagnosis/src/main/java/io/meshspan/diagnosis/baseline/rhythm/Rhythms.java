@@ -32,10 +32,6 @@ public final class Rhythms {
   private final BoundedMap<Key, Learnt> byKey;
   private long cleanedAt;
 
-  public Rhythms(FindingLog log) {
-    this(log, () -> {});
-  }
-
   public Rhythms(FindingLog log, Runnable onDropped) {
     this.log = log;
     byKey = new BoundedMap<>(MAX_RHYTHMS, Learnt::expiresAt, onDropped);

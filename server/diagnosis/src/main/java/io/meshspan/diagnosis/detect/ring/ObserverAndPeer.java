@@ -1,8 +1,4 @@
 package io.meshspan.diagnosis.detect.ring;
 
 /** A node and one of its peers, by their names. */
-record ObserverAndPeer(String observer, String peer) {
-  ObserverAndPeer reversed() {
-    return new ObserverAndPeer(peer, observer);
-  }
-}
+record ObserverAndPeer(String observer, String peer) {}

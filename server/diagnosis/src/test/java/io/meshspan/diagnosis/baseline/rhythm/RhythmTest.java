@@ -19,7 +19,7 @@ final class RhythmTest {
   private static final FindingKey KEY =
       FindingKey.of(MeshId.DEFAULT, KindNames.EMPTY_GROUP, new Subject.OfConsumerGroup("etl"));
 
-  private final Rhythms rhythms = new Rhythms(new FindingLog(() -> {}, () -> {}));
+  private final Rhythms rhythms = new Rhythms(new FindingLog(() -> {}, () -> {}), () -> {});
   private final Rhythm rhythm = rhythms.of(KEY, "");
 
   private void add(long since, long length) {
