@@ -1,5 +1,7 @@
 package io.meshspan.cli.findings;
 
+import static io.meshspan.cli.input.SpanInputs.count;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.diagnosis.coverage.BlindSpot;
@@ -298,10 +300,6 @@ public final class FindingText {
                   + ": ";
             })
         .orElse("");
-  }
-
-  public static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   private static Instant instant(JsonNode time) {

@@ -1,6 +1,6 @@
 package io.meshspan.cli.watch;
 
-import static io.meshspan.cli.findings.FindingText.count;
+import static io.meshspan.cli.input.SpanInputs.count;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
