@@ -2,6 +2,8 @@ package io.meshspan.log.text;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -28,6 +30,12 @@ public final class YamlText {
   // The limits are several times what the largest built-in family needs.
   private static final int MAX_CHARS = 1_000_000;
   private static final int MAX_DEPTH = 32;
+
+  /** YAML takes these for letters, so one at the edge of a key or value would become part of it. */
+  private static final Pattern INVISIBLE =
+      Pattern.compile(
+          "(?m)^[^#\\r\\n]*?((?<![^\\s:,\\[{-])X|X(?![^\\s,\\]}]))"
+              .replace("X", "[\\xA0\\x{202F}\\x{200B}\\x{2060}\\x{FEFF}]"));
 
   /** The most keys and values in a file. */
   public static final int MAX_NODES = 50_000;
@@ -64,6 +72,10 @@ public final class YamlText {
   public static Optional<Node> parse(String text) {
     if (text.length() > MAX_CHARS) {
       throw at(text, MAX_CHARS, exceeds("the file", MAX_CHARS, "characters"), "shorten it");
+    }
+    Matcher invisible = INVISIBLE.matcher(text);
+    if (invisible.find()) {
+      throw at(text, invisible.start(1), "found a no-break or zero-width space", "retype the line");
     }
     // With a smaller buffer, a long value takes quadratic time.
     LoadSettings settings =

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class YamlTextTest {
   static Stream<Arguments> oversized() {
@@ -44,5 +45,19 @@ final class YamlTextTest {
   @Test
   void manySmallAliasesAreRead() {
     assertThat(YamlText.parse("[&a [x]" + ", *a".repeat(1_000) + "]")).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"b:~c", "~~b: c", "b: c~", "b: [c,~d]", "b: [c~]", "b: c~ # note"})
+  void aNoBreakSpaceAtTheEdgeOfAValueIsNamedWithItsLine(String line) {
+    assertThatExceptionOfType(YamlText.InvalidException.class)
+        .isThrownBy(() -> YamlText.parse("a: 1\n" + line.replace('~', '\u00a0')))
+        .withMessageContaining("no-break")
+        .matches(e -> e.line == 2);
+  }
+
+  @Test
+  void aNoBreakSpaceWithinATextOrCommentIsValid() {
+    assertThat(YamlText.parse("a: 5\u00a0km #\u00a0note")).isPresent();
   }
 }

@@ -92,8 +92,8 @@ final class SettingsParserTest {
           ignore-services: [a,~min-silence: 5s | line 3: invalid YAML
           ignore-services: [a                 | line 2: invalid YAML
           ignore-services: "a                 | line 2: invalid YAML
-          ignore-services: web\u200b          | line 2: "web\u200b" is not one name
-          ignore-services: web\u00a0          | line 2: "web\u00a0" is not one name
+          ignore-services: web\u200b          | line 2: found a no-break or zero-width space
+          ignore-services: web\u00a0db        | line 2: "web\u00a0db" is not one name
           ignore-services: ""                 | line 2: a name is empty
           """)
   void aMistakeNamesItsLine(String text, String message) {
