@@ -161,6 +161,10 @@ public record GroupReport(
     return key.endsWith(".leader.id") || key.endsWith(".coordinator.id");
   }
 
+  public static boolean isMembersKey(String key) {
+    return key.equals(MESH_MEMBERS) || key.equals(RAFT_VOTERS);
+  }
+
   public boolean leads() {
     return role == Role.LEADER;
   }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,9 +71,8 @@ final class StateChanges {
     subjects.forEach(
         (subject, all) -> {
           int known = scan.facts.size();
-          reportNew(subject, all, minNew);
           GroupState.byVoters(all, Sample::node, Sample::report)
-              .forEach(it -> reportGroup(subject, it));
+              .forEach(it -> reportGroup(subject, it, minNew));
           scan.observed(Source.STATES, scan.facts.size() == known ? 1 : 0);
         });
   }
@@ -141,23 +139,26 @@ final class StateChanges {
     return CodeNames.line(subject.name() + " " + subject.subject(), 160);
   }
 
-  /** Leaders get the names that the views show. Other spans pass through unchanged. */
-  private void reportGroup(Subject subject, List<Sample> all) {
+  /** Leaders and members get the names that the views show. Other spans pass through unchanged. */
+  private void reportGroup(Subject subject, List<Sample> samples, int minNew) {
     Map<String, Node> owners = new HashMap<>();
-    all.forEach(it -> owners.putIfAbsent(it.report().senderId(), it.node()));
+    samples.forEach(it -> owners.putIfAbsent(it.report().senderId(), it.node()));
     owners.remove("");
-    GroupState<Node> group =
-        new GroupState<>(
-            it -> it.mesh.local(names.apply(it)), (any, id) -> Optional.ofNullable(owners.get(id)));
-    Map<Node, List<Sample>> byNode = new LinkedHashMap<>();
-    for (Sample each : all) {
-      Sample named = each;
+    Function<Node, String> nameOf = it -> it.mesh.local(names.apply(it));
+    var group = new GroupState<Node>(nameOf, (any, id) -> Optional.ofNullable(owners.get(id)));
+    List<Sample> all = new ArrayList<>();
+    for (Sample each : samples) {
       if (each.report().isPeriodic()) {
         group.add(each.node(), each.report(), each.at());
-        named = each.withLeader(group.leaderOf(each.node(), each.report()));
+        String leader = group.leaderOf(each.node(), each.report());
+        each =
+            each.withNames(
+                leader, id -> owners.containsKey(id) ? nameOf.apply(owners.get(id)) : id);
       }
-      byNode.computeIfAbsent(each.node(), any -> new ArrayList<>()).add(named);
+      all.add(each);
     }
+    reportNew(subject, all, minNew);
+    Map<Node, List<Sample>> byNode = ChangeScan.grouped(all.stream(), Sample::node);
     Stream<Node> inSides = group.sides(any -> true).values().stream().flatMap(List::stream);
     List<List<Sample>> current =
         group.isPeriodic() ? inSides.map(byNode::get).toList() : List.copyOf(byNode.values());

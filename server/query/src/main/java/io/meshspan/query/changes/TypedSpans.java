@@ -7,6 +7,8 @@ import io.meshspan.store.SpanCursor;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
+import io.meshspan.store.model.AttributeValue.ArrayValue;
+import io.meshspan.store.model.AttributeValue.StringValue;
 import io.meshspan.store.model.Status;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +42,13 @@ final class TypedSpans {
       SpanFields fields,
       GroupReport report,
       int items) {
-    Sample withLeader(String name) {
-      AttributeValue leader = name.isEmpty() ? null : new AttributeValue.StringValue(name);
-      SpanFields named = key -> GroupReport.isLeaderKey(key) ? leader : fields.get(key);
+    /** Replaces the IDs of the leader and the members. */
+    Sample withNames(String leader, UnaryOperator<String> nameOf) {
+      AttributeValue name = leader.isEmpty() ? null : new StringValue(leader);
+      var members = report.members().stream().map(nameOf).<AttributeValue>map(StringValue::new);
+      AttributeValue list = report.members().isEmpty() ? null : new ArrayValue(members.toList());
+      SpanFields listed = key -> GroupReport.isMembersKey(key) ? list : fields.get(key);
+      SpanFields named = key -> GroupReport.isLeaderKey(key) ? name : listed.get(key);
       return new Sample(node, at, nanos, isFailed, trace, named, report, items);
     }
   }
@@ -100,7 +107,7 @@ final class TypedSpans {
       AttributeValue value = fields.get(key.name());
       if (value != null) {
         copy.add(new Attribute(key.name(), value));
-        size += value instanceof AttributeValue.ArrayValue list ? list.values().size() : 0;
+        size += value instanceof ArrayValue list ? list.values().size() : 0;
       }
     }
     boolean isFailed = span.series().status() == Status.Code.ERROR;

@@ -56,6 +56,29 @@ final class StateChangesTest {
   }
 
   @Test
+  void membersAreNamedByTheirNodesUnlessTheySendNoView() {
+    views(
+        (node, second) ->
+            "~member.id=id%s; ~coordinator.id=id1; ~members=[id1,id2,id3,id4,id5,%s]"
+                .formatted(node, second < 340 ? "id6" : "id7"));
+
+    assertThat(script.lines()).singleElement().asString().endsWith("members 6 → 6 (-n6, +id7)");
+  }
+
+  @Test
+  void aNewGroupNamesItsMembersByTheirNodes() {
+    raft((id, second) -> "~term=3");
+    String view = "~member.id=%s; ~coordinator.id=a7; ~members=[a7,c9]".replace("~", "mesh.");
+    script.span(350, "kv n1 mesh.node.id=n1", "mesh.view", view.formatted("a7"));
+    script.span(350, "kv n2 mesh.node.id=n2", "mesh.view", view.formatted("c9"));
+
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .contains("members=[n1, n2]", "coordinator.id=n1");
+  }
+
+  @Test
   void aMemberThatAlwaysHadAnotherCoordinatorDiffers() {
     views((node, second) -> "~coordinator.id=" + (node == 6 ? "n6" : "n1"));
 
