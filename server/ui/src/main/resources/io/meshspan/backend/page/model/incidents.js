@@ -106,9 +106,12 @@ export function stateOf({isOpen, isSilenced, cause: {state}}) {
   return {open: 'Open', resolved: 'Resolved', accepted: 'Accepted', withdrawn: 'Withdrawn'}[state];
 }
 
+/** The last part of a UUID is enough to tell groups apart. @param {string} text */
+export const shortIds = text => text.replace(/\b(?:[\da-f]+-){4}([\da-f]{12})\b/gi, '$1');
+
 /** For example "Node crashed: oslo". @param {Finding} finding */
 export const labelOf = ({title, about, cluster, mesh}) =>
-  `${title}: ${about.flatMap(({type, names}) => (type === 'mesh' ? [] : names.join(' ↔ '))).join(', ') || cluster || mesh}`;
+  `${title}: ${about.flatMap(({type, names}) => (type === 'mesh' ? [] : shortIds(names.join(' ↔ ')))).join(', ') || cluster || mesh}`;
 
 /** A hint sends no alert and degrades nothing, so it gets no color. @param {Finding} finding */
 export const isHint = ({confidence}) => confidence === 'possible';
@@ -117,8 +120,7 @@ export const isHint = ({confidence}) => confidence === 'possible';
 export const incidentPath = id => pathTo(`/incident/${id}`);
 
 /** Without the mesh after each name, which is shown once beside it, and with UUIDs cut. @param {Finding & IncidentFields} cause */
-export const titleOf = ({incidentTitle, mesh}) =>
-  incidentTitle.replaceAll(`@${mesh}`, '').replace(/\b([\da-f]{8})(-[\da-f]{4}){3}-[\da-f]{12}\b/gi, '$1…');
+export const titleOf = ({incidentTitle, mesh}) => shortIds(incidentTitle.replaceAll(`@${mesh}`, ''));
 
 /** The time of a whole incident, in the form of a finding's. @param {Finding & IncidentFields} cause */
 export const lastedOf = ({incidentSince, incidentUntil, incidentNoDataSince, incidentAcceptedBy}) => ({

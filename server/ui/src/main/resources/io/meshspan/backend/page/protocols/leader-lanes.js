@@ -2,6 +2,7 @@
 // A chart for each group, with a lane for each node in the color of the leader that it names.
 import {html} from 'lit';
 import {lanes} from '../charts/lanes.js';
+import {shortIds} from '../model/incidents.js';
 import {localName} from '../model/meshes.js';
 import {outvotedIn} from '../model/protocols.js';
 import {tracePath} from '../model/route.js';
@@ -20,9 +21,6 @@ import {byName, counted, groups, millis} from '../model/sums.js';
 
 const MOST_CHARTS = 6;
 const MOST_LINKS = 50;
-
-/** Its last part is enough to tell groups apart. */
-const UUID = /^(?:[\da-f]+-){4}([\da-f]{12})$/i;
 const BAR = {alpha: 1, isRound: false, isHollow: false};
 
 /** @param {Group[]} all */
@@ -89,7 +87,7 @@ export function leaderPanels(panel, {key, all: reported, itemsOf, others = []}, 
     html`<a href=${pathWith({filter: `{ span.${key} = ${JSON.stringify(name)} }`})}>${name}</a> `;
   return all.slice(0, MOST_CHARTS).map(({name, periods}, index) => ({
     ...panel,
-    title: all.length > 1 && name ? `${panel.title} of ${name.replace(UUID, '$1')}` : panel.title,
+    title: all.length > 1 && name ? `${panel.title} of ${shortIds(name)}` : panel.title,
     draw(frame, title) {
       const silences = periods.filter(period => !isReported(period)).map(silence);
       // Two groups may have one name.

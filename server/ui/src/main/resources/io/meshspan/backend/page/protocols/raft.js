@@ -2,6 +2,7 @@
 import {curves} from '../charts/curves.js';
 import {lanes} from '../charts/lanes.js';
 import {nodeLink, table, toned, when} from '../charts/tables.js';
+import {shortIds} from '../model/incidents.js';
 import {isOpenAt} from '../model/protocols.js';
 import {tracePath} from '../model/route.js';
 import {byName, counted, figure, groups, mean, millis, named} from '../model/sums.js';
@@ -79,7 +80,7 @@ export function panels({log, preVotes, elections, reported, flushes, recoveries}
     members.map(member => ({
       ...member,
       periodic,
-      series: hasGroups && name ? `${member.node} · ${name}` : member.node,
+      series: hasGroups && name ? `${member.node} · ${shortIds(name)}` : member.node,
     })),
   );
   const points = members.flatMap(({series, positions}) =>
