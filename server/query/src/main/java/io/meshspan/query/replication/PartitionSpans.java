@@ -1,5 +1,6 @@
 package io.meshspan.query.replication;
 
+import io.meshspan.model.consumers.LogStatus;
 import io.meshspan.query.replication.Partitions.Commit;
 import io.meshspan.query.replication.Partitions.Partition;
 import io.meshspan.query.replication.Partitions.Topic;
@@ -56,7 +57,7 @@ final class PartitionSpans {
         return Optional.empty();
       }
       partitions.put(name, new Sum());
-      topics.computeIfAbsent(TopicFilter.topicOf(name), any -> new Sum()).partitions++;
+      topics.computeIfAbsent(LogStatus.topicOf(name), any -> new Sum()).partitions++;
     }
     return Optional.of(partitions.get(name));
   }
@@ -66,7 +67,7 @@ final class PartitionSpans {
         .ifPresent(
             sum -> {
               sum.add(commit, isProbe, isSlow);
-              topics.get(TopicFilter.topicOf(commit.partition())).add(commit, isProbe, isSlow);
+              topics.get(LogStatus.topicOf(commit.partition())).add(commit, isProbe, isSlow);
             });
     if (isSlow) {
       slowCount++;

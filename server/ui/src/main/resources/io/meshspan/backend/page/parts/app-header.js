@@ -188,11 +188,8 @@ class AppHeader extends LitElement {
   /** What has data. Counting may take seconds, and until then the last page's answer stands in. */
   get types() {
     const counts = this.names.value?.counts;
-    return counts
-      ? Object.keys(counts)
-          .filter(type => counts[type] > 0)
-          .join(' ')
-      : (preference('types') ?? '');
+    const counted = counts && Object.keys(counts).filter(type => counts[type] > 0);
+    return counted?.join(' ') ?? preference('types') ?? '';
   }
 
   /** @param {import('../views.js').View} view */
