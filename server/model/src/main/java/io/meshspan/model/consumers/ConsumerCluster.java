@@ -1,7 +1,6 @@
 package io.meshspan.model.consumers;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -123,27 +122,27 @@ public final class ConsumerCluster {
         .toList();
   }
 
-  /** The current topics, by name. */
+  /**
+   * The topics, by name. A partition that its leader no longer reports was deleted. One whose
+   * leader is silent still exists.
+   */
   public List<TopicLoad> topics(long now) {
-    List<TopicLoad> topics = new ArrayList<>();
-    logs.values().stream()
-        .collect(
-            Collectors.groupingBy(
-                each -> LogStatus.topicOf(each.latest().partition()),
-                TreeMap::new,
-                Collectors.toList()))
-        .forEach(
-            (topic, all) -> {
-              // A partition without a leader is not reported, but still exists.
-              List<PartitionLog> led =
-                  all.stream().filter(it -> now - it.latest().at() <= CURRENT_NANOS).toList();
-              SortedMap<String, Integer> leaders = new TreeMap<>();
-              led.forEach(each -> leaders.merge(each.latest().leader(), 1, Integer::sum));
-              double rate = led.stream().mapToDouble(PartitionLog::rate).sum();
-              if (!led.isEmpty()) {
-                topics.add(new TopicLoad(topic, all.size(), rate, leaders));
-              }
-            });
-    return topics;
+    Map<String, Long> lastReports = new HashMap<>();
+    logs.values()
+        .forEach(it -> lastReports.merge(it.latest().leader(), it.latest().at(), Math::max));
+    Map<String, List<PartitionLog>> byTopic =
+        logs.values().stream()
+            .filter(it -> lastReports.get(it.latest().leader()) - it.latest().at() <= CURRENT_NANOS)
+            .collect(Collectors.groupingBy(it -> LogStatus.topicOf(it.latest().partition())));
+    return byTopic.keySet().stream().sorted().map(it -> loadOf(it, byTopic.get(it), now)).toList();
+  }
+
+  private static TopicLoad loadOf(String topic, List<PartitionLog> all, long now) {
+    var led = all.stream().filter(it -> now - it.latest().at() <= CURRENT_NANOS).toList();
+    SortedMap<String, Integer> leaders = new TreeMap<>();
+    led.forEach(it -> leaders.merge(it.latest().leader(), 1, Integer::sum));
+    List<String> names = all.stream().map(it -> it.latest().partition()).toList();
+    double rate = led.stream().mapToDouble(PartitionLog::rate).sum();
+    return new TopicLoad(topic, all.size(), names, rate, leaders);
   }
 }

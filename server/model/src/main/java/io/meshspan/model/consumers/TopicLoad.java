@@ -1,7 +1,9 @@
 package io.meshspan.model.consumers;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.model.Json;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -13,6 +15,7 @@ import java.util.SortedMap;
 public record TopicLoad(
     String name,
     @JsonProperty("partitionCount") int partitions,
+    @JsonIgnore List<String> partitionNames,
     @JsonProperty("recordsPerSecond") double rate,
     @JsonProperty("leaders") @Json.Entries(key = "broker", value = "partitionCount")
         SortedMap<String, Integer> partitionsByLeader) {}

@@ -65,7 +65,8 @@ final class ConsumerClusterTest {
               assertThat(topic.partitions()).isEqualTo(2);
               assertThat(topic.partitionsByLeader()).containsOnlyKeys("b1");
             });
-    assertThat(cluster.topics(400 * SECOND)).isEmpty();
+    cluster.add(new LogStatus(201 * SECOND, "b2", "payments-0", 0, 5, 5, 5));
+    assertThat(cluster.topics(201 * SECOND).get(0).partitionNames()).containsExactly("orders-0");
   }
 
   @Test

@@ -100,11 +100,7 @@ final class TopicScan {
   private void addStatuses(Cluster cluster) {
     cluster.brokers().forEach(broker -> brokers.put(broker.name(), broker));
     for (var partition : cluster.partitions().worst()) {
-      partition
-          .problem()
-          .map(NAMED_STATES::get)
-          .filter(any -> isWanted.test(partition.name()))
-          .ifPresent(state -> named.put(partition.name(), state));
+      partition.problem().map(NAMED_STATES::get).ifPresent(it -> named.put(partition.name(), it));
     }
     offlineCount =
         cluster.problems().stream()
@@ -117,6 +113,7 @@ final class TopicScan {
   List<TopicState> topics() {
     Set<String> partitions = new HashSet<>(logs.keySet());
     partitions.addAll(named.keySet());
+    groups.topics().forEach(topic -> partitions.addAll(topic.partitionNames()));
     Map<String, List<TopicReader>> readers = new HashMap<>();
     for (var group : groups.groups()) {
       group.lag().partitions().stream()
@@ -131,6 +128,7 @@ final class TopicScan {
               });
     }
     return partitions.stream()
+        .filter(isWanted)
         .map(this::stateOf)
         .collect(groupingBy(each -> LogStatus.topicOf(each.name())))
         .entrySet()

@@ -95,6 +95,22 @@ final class TopicStatesTest {
   }
 
   @Test
+  void partitionsStayListedWhileTheirLeaderIsSilentButNotOnceTheyAreDeleted() {
+    log("b-1", 5, "orders-0", 1, "0 1 2");
+    log("b-1", 5, "payments-0", 1, "0 1 2");
+    log("b-2", 5, "deleted-0", 1, "0 1 2");
+    log("b-2", 300, "orders-1", 1, "0 1 2");
+
+    assertThat(TopicStates.matching(queries, RANGE, "").clusters().get(0).topics())
+        .extracting(TopicState::name, TopicState::state, TopicState::partitionCount)
+        .containsExactly(tuple("orders", State.SILENT, 2), tuple("payments", State.SILENT, 1));
+    TimeRange afterwards = new TimeRange(START + 200 * SECOND, START + 400 * SECOND);
+    assertThat(TopicStates.named(queries, afterwards, "orders").clusters().get(0).topics())
+        .extracting(TopicState::name, TopicState::partitionCount)
+        .containsExactly(tuple("orders", 2));
+  }
+
+  @Test
   void theReportOfAFencedLeaderIsNotCurrent() {
     add(
         "b-2",

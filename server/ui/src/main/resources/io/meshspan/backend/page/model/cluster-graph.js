@@ -122,7 +122,10 @@ function topics(facts) {
     const {partitionCount, recordsPerSecond, leaders} = reported.get(name) ?? {};
     const named = leaders?.map(leader => leader.broker) ?? probed.get(name) ?? [];
     const brokers = named.filter(broker => inService.has(broker));
-    const where = brokers.length > 0 && `led by ${brokers.length > 1 ? counted(brokers.length, 'broker') : brokers[0]}`;
+    const led = sum(leaders ?? [], leader => (inService.has(leader.broker) ? leader.partitionCount : 0));
+    const share = led < Number(partitionCount) ? `${led} ` : '';
+    const where =
+      brokers.length > 0 && `${share}led by ${brokers.length > 1 ? counted(brokers.length, 'broker') : brokers[0]}`;
     const worst = cluster.partitions.find(partition => partition.problem && topicOf(partition.name) === name);
     return {
       key: keyOf('topic', name),
