@@ -138,10 +138,12 @@ public final class ClickHouseStore implements SpanStore {
         : serverErrors();
   }
 
-  /** The problems of servers that are down, read-only or behind, if any. Does not block. */
+  /** The problems of servers that are down, read-only, behind or not listed. Does not block. */
   public Optional<String> serverErrors() {
-    return session.shards().servers().all().stream()
-        .flatMap(each -> each.problem().stream())
+    ServerPool servers = session.shards().servers();
+    return Stream.concat(
+            servers.all().stream().flatMap(each -> each.problem().stream()),
+            servers.unknownShardErrors())
         .reduce((one, other) -> one + ". " + other);
   }
 

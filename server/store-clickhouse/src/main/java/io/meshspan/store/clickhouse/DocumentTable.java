@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
 /**
  * {@link SharedDocuments} in the table {@code documents}. Every server holds a full copy, and
- * listings repair stale copies.
+ * listings repair stale copies. Listings also tell the backends of each other's shards.
  */
 final class DocumentTable implements SharedDocuments {
   private static final String TABLE = "documents";
@@ -24,6 +25,12 @@ final class DocumentTable implements SharedDocuments {
 
   /** Younger documents are not repaired: their write may still be in flight. */
   private static final long REPAIR_AFTER_MILLIS = 5_000;
+
+  /** The prefix of the documents in which backends announce their shards; the body is a URL. */
+  private static final String SHARD = "shard/";
+
+  /** A shard that no backend has announced for this long counts as removed. */
+  private static final long SHARD_KEEP_MILLIS = 30_000;
 
   private static final String ELAPSED =
       "(toUnixTimestamp64Milli(now64(3)) - toUnixTimestamp64Milli(inserted))";
@@ -70,9 +77,29 @@ final class DocumentTable implements SharedDocuments {
                     row,
                     (one, other) -> NEWEST_LAST.compare(one, other) < 0 ? other : one));
     answers.forEach((server, rows) -> repair(server, rows, newest.values()));
+    exchangeShards(newest);
     return new Listing(
         newest.values().stream().collect(Collectors.toMap(Row::key, Row::toDocument)),
         servers.shardsUp().size());
+  }
+
+  /** Announces this backend's shards, and records those that only other backends have. */
+  private void exchangeShards(Map<String, Row> newest) {
+    Map<String, Row> others = new TreeMap<>(newest);
+    others.keySet().removeIf(key -> !key.startsWith(SHARD));
+    for (List<ClickHouseServer> replicas : servers.shards()) {
+      ClickHouseServer server = replicas.get(0);
+      String key = SHARD + server.shard();
+      Row row = others.remove(key);
+      Optional<String> url = Optional.of(server.url().toString());
+      if (server.generation() == 0) { // it has never answered, so only its URL is known
+        others.values().removeIf(other -> other.body().equals(url));
+      } else if (row == null || row.ageMillis() > SHARD_KEEP_MILLIS / 3) {
+        long version = Math.max(System.currentTimeMillis(), row == null ? 0 : row.version() + 1);
+        write(key, version, url.get(), SHARD_KEEP_MILLIS);
+      }
+    }
+    servers.setUnknownShards(others.values().stream().flatMap(row -> row.body().stream()).toList());
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The servers of a store. A health-check thread per server marks it up or down, notes whether it is
@@ -44,6 +45,7 @@ final class ServerPool implements AutoCloseable {
   private final Set<String> shardsWithTtl = ConcurrentHashMap.newKeySet();
 
   private volatile Duration keepFor;
+  private volatile List<String> unknownShards = List.of();
 
   private ServerPool(ClickHouseOptions options) {
     this.options = options;
@@ -203,6 +205,17 @@ final class ServerPool implements AutoCloseable {
         .filter(ClickHouseServer::isUp)
         .map(ClickHouseServer::shard)
         .collect(Collectors.toSet());
+  }
+
+  /** Records the URLs of the shards that only other backends have. */
+  void setUnknownShards(List<String> urls) {
+    unknownShards = urls;
+  }
+
+  /** A message for each shard that only other backends have. */
+  Stream<String> unknownShardErrors() {
+    return unknownShards.stream()
+        .map("Another backend uses the shard at %s; add it to this backend's --store"::formatted);
   }
 
   /** The tables' TTL. */

@@ -43,7 +43,7 @@ final class Shards {
     this.warnsOfStaleReplicas = warnsOfStaleReplicas;
   }
 
-  /** Returns a copy that warns only about shards that do not answer. */
+  /** Returns a copy that warns only about shards that are missing. */
   Shards acceptingStaleReplicas() {
     return new Shards(servers, warnings, false);
   }
@@ -134,6 +134,9 @@ final class Shards {
                         + each.getMessage()
                         + "."));
       }
+      servers
+          .unknownShardErrors()
+          .forEach(each -> warn(StoreWarning.Kind.PARTIAL, "Spans may be missing. " + each + "."));
       if (warnsOfStaleReplicas) {
         all.stream()
             .flatMap(each -> each.staleness.stream())

@@ -9,12 +9,16 @@ import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SharedDocuments.Document;
 import io.meshspan.store.SpanFeed;
 import io.meshspan.store.StoreUnavailableException;
+import io.meshspan.store.StoreWarning;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +69,47 @@ final class SharedStateTest {
       assertThat(read).isEqualTo(Map.of(ids.get(0), sent.get(0), ids.get(2), sent.get(2)));
       assertThat(store.feed().list(0).batches()).isEmpty();
     }
+  }
+
+  @Test
+  void answersWarnOfAShardThatOnlyAnotherBackendHas() {
+    ClickHouseOptions both = TestClickHouse.shared().newDatabase();
+    String added = both.urls().get(1).toString();
+    try (ClickHouseStore restarted = ClickHouseStore.open(both);
+        ClickHouseStore old = ClickHouseStore.open(both.withUrls(both.urls().subList(0, 1)))) {
+      assertThat(warningsOf(old)).isEmpty();
+      assertThat(warningsOf(restarted)).isEmpty();
+
+      assertThat(warningsOf(old))
+          .isNotEmpty()
+          .allMatch(each -> each.kind() == StoreWarning.Kind.PARTIAL)
+          .allSatisfy(each -> assertThat(each.message()).contains(added, "--store"));
+      assertThat(old.serverErrors().orElseThrow()).contains(added);
+      assertThat(old.error()).as("it still accepts spans").isEmpty();
+    }
+  }
+
+  @Test
+  void anotherUrlOfAKnownShardIsNoWarning() {
+    ClickHouseOptions options = TestClickHouse.shared().newDatabase();
+    List<URI> byName =
+        options.urls().stream()
+            .map(url -> URI.create("http://localhost:" + url.getPort()))
+            .toList();
+    assertThat(byName).isNotEqualTo(options.urls());
+    try (ClickHouseStore one = ClickHouseStore.open(options);
+        ClickHouseStore other = ClickHouseStore.open(options.withUrls(byName))) {
+      assertThat(warningsOf(one)).isEmpty();
+      assertThat(warningsOf(other)).isEmpty();
+    }
+  }
+
+  /** Lists the documents, as a backend does once a second, and then runs a query. */
+  private static List<StoreWarning> warningsOf(ClickHouseStore store) {
+    var unused = store.documents().list();
+    List<StoreWarning> warnings = new ArrayList<>();
+    assertThat(store.withWarnings(warnings::add).countSpans(TimeRange.ALWAYS)).isZero();
+    return warnings;
   }
 
   private static Span span(long id, String name) {
