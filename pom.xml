@@ -373,6 +373,8 @@
               <MESHSPAN_PAUSE_THRESHOLD>0</MESHSPAN_PAUSE_THRESHOLD>
               <!-- Likewise, any span may be slow there, and get more events. -->
               <MESHSPAN_SLOW_SPAN_THRESHOLD>0</MESHSPAN_SLOW_SPAN_THRESHOLD>
+              <!-- A backend's default data directory is not in the user's home. -->
+              <XDG_DATA_HOME>${project.build.directory}/data-home</XDG_DATA_HOME>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -396,6 +398,8 @@
             <environmentVariables>
               <!-- On a busy machine a pause would add a span to those that a test counts. Child processes inherit this. -->
               <MESHSPAN_PAUSE_THRESHOLD>0</MESHSPAN_PAUSE_THRESHOLD>
+              <!-- A backend's default data directory is not in the user's home. -->
+              <XDG_DATA_HOME>${project.build.directory}/data-home</XDG_DATA_HOME>
             </environmentVariables>
           </configuration>
           <executions>

@@ -71,7 +71,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     footer = {
       "  meshspan demo                      starts a mesh of five nodes and the web UI",
       "  meshspan fault start kill leader   in another terminal: triggers an election",
-      "  meshspan up --data spans           starts the backend for your application",
+      "  meshspan up                        starts the backend for your application",
       "  meshspan help up                   explains the options of a command"
     })
 public final class MeshspanCli {

@@ -39,7 +39,7 @@ final class HelpLayoutTest {
     String help = CommandOutput.of(arguments.split(" ", -1)).out();
 
     assertThat(under("Storage", help))
-        .containsExactly("--data", "--keep-for", "--keep-bytes", "--durability");
+        .containsExactly("--data", "--in-memory", "--keep-for", "--keep-bytes", "--durability");
     assertThat(under("Single sign-on", help)).hasSize(11).allMatch(it -> it.startsWith("--sso-"));
     assertThat(under("Options", help)).contains("--port-offset", "--help");
   }

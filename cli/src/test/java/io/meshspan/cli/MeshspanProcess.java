@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +31,7 @@ public final class MeshspanProcess implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(90);
   public static final Path REPOSITORY = repository();
   public static final Path JAR = REPOSITORY.resolve("cli/target/meshspan.jar");
+  public static final String DATA_HOME = "XDG_DATA_HOME";
 
   private final Process process;
   private final Queue<String> out = new ConcurrentLinkedQueue<>();
@@ -124,7 +127,12 @@ public final class MeshspanProcess implements AutoCloseable {
         .toList();
   }
 
+  /** The process gets an empty folder for user data, unless the builder sets XDG_DATA_HOME. */
   public static MeshspanProcess start(ProcessBuilder builder) {
+    Path empty = Path.of("target", "data-home", UUID.randomUUID().toString()).toAbsolutePath();
+    if (Objects.equals(builder.environment().get(DATA_HOME), System.getenv(DATA_HOME))) {
+      builder.environment().put(DATA_HOME, empty.toString());
+    }
     try {
       return new MeshspanProcess(builder.start());
     } catch (IOException e) {

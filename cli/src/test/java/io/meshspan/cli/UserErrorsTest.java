@@ -45,15 +45,18 @@ final class UserErrorsTest {
         arguments("too few bytes", List.of("up", "--keep-bytes", "10m"), "at least 256m"),
         arguments(
             "no durability", List.of("up", "--durability", "often"), "neither sync nor interval"),
-        arguments("a time without a directory", List.of("up", "--keep-for", "1d"), "--data DIR"),
-        arguments("bytes without a directory", List.of("up", "--keep-bytes", "1g"), "--data DIR"),
-        arguments("syncs of nothing", List.of("up", "--durability", "sync"), "--data DIR"),
+        arguments("a time in memory", List.of("up", "--in-memory", "--keep-for=1d"), "takes no"),
+        arguments("bytes in memory", List.of("up", "--in-memory", "--keep-bytes=1g"), "takes no"),
+        arguments("syncs of memory", List.of("up", "--in-memory", "--durability=sync"), "takes no"),
+        arguments("memory and disk", List.of("up", "--in-memory", "--data=d"), "takes no --data"),
+        arguments("memory and ClickHouse", onClickHouse("--in-memory"), "--in-memory takes no"),
         arguments(
             "a store's native port", List.of("up", "--store", "clickhouse=http://ch:9000"), "8123"),
         arguments("two stores", onClickHouse("--data", "d"), "--data and --store"),
         arguments("a store twice", onClickHouse("--store", "clickhouse=http://b:8123"), "once"),
         arguments("bytes of ClickHouse", onClickHouse("--keep-bytes", "1g"), "--keep-for"),
-        arguments("syncs of ClickHouse", onClickHouse("--durability", "sync"), "only to --data"),
+        arguments(
+            "syncs of ClickHouse", onClickHouse("--durability", "sync"), "not apply with --store"),
         arguments("too long for ClickHouse", onClickHouse("--keep-for", "9999d"), "3650 days"),
         arguments("no database", onClickHouse("--store-database", "a;b"), "--store-database: "),
         arguments("a user with a password", onClickHouse("--store-user", "a:b"), "-password-file"),
@@ -141,7 +144,7 @@ final class UserErrorsTest {
   void aPortOfTheBackendInUseIsNamed(int port) throws Exception {
     int offset = MeshspanProcess.freePortOffset();
     try (ServerSocket taken = listenOn(port + offset)) {
-      assertThat(errorOf("up", "--port-offset", "" + offset))
+      assertThat(errorOf("up", "--in-memory", "--port-offset", "" + offset))
           .contains("" + taken.getLocalPort(), "--port-offset");
     }
   }

@@ -4,6 +4,7 @@ import io.meshspan.bench.process.JavaProcess;
 import io.meshspan.fixture.Ports;
 import io.meshspan.fixture.kafka.KafkaCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,6 +17,8 @@ public final class Watcher {
       throws IOException {
     String servers = "--bootstrap-server=" + cluster.bootstrapServers();
     ProcessBuilder watcher = JavaProcess.meshspan(List.of("watch", "kafka", servers, option));
+    Path dataHome = Files.createTempDirectory(directory, "data-home").toAbsolutePath();
+    watcher.environment().put("XDG_DATA_HOME", dataHome.toString());
     var log = ProcessBuilder.Redirect.appendTo(directory.resolve("watcher.log").toFile());
     return cluster.startWatched(watcher.redirectErrorStream(true).redirectOutput(log));
   }

@@ -47,6 +47,7 @@ record CommandResult(int status, String output) {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     // The launcher would replace the class archive in the user's own cache.
     builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    builder.environment().put("XDG_DATA_HOME", folder.resolve("data-home").toString());
     builder.environment().putAll(environment);
     return builder.start();
   }

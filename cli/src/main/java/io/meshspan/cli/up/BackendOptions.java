@@ -68,7 +68,7 @@ public final class BackendOptions {
   @Mixin final ReceiveOptions receiveOptions = new ReceiveOptions(Runtime.getRuntime().maxMemory());
 
   @Mixin(name = "Storage")
-  StorageOptions storageOptions;
+  private StorageOptions storageOptions;
 
   @Mixin(name = "Network access")
   private AccessOptions accessOptions;
@@ -104,6 +104,10 @@ public final class BackendOptions {
             .withAlerting(alertOptions.config(System.getenv()))
             .withModel(modelOptions.model(System.getenv()));
     return storageOptions.applyTo(traceLink == null ? config : config.withTraceLink(traceLink()));
+  }
+
+  public StorageOptions storage() {
+    return storageOptions;
   }
 
   private List<LogsLink> logsLinks() {

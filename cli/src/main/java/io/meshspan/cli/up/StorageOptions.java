@@ -3,13 +3,17 @@ package io.meshspan.cli.up;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.DataDirectory;
+import io.meshspan.backend.DataDirectoryException;
+import io.meshspan.backend.PortInUseException;
 import io.meshspan.cli.common.DurationConverter;
 import io.meshspan.cli.common.StoreOptions;
+import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Options for the storage of spans: where, how long and how durably. */
-final class StorageOptions {
+public final class StorageOptions {
   private static final Duration SYNC_INTERVAL = Duration.ofMillis(200);
 
   @Spec(Spec.Target.MIXEE)
@@ -27,16 +31,22 @@ final class StorageOptions {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Directory to store spans in. Created if missing; one process at a time can use it"
-              + " (default: spans are kept in memory).")
+          "Directory for spans and findings. Created if missing; one process at a time can use it"
+              + " (default: meshspan/PORT in $XDG_DATA_HOME, ~/.local/share, ~/Library/Application Support"
+              + " or %%LOCALAPPDATA%%).")
   private Path directory;
+
+  @Option(
+      names = "--in-memory",
+      description = "Writes nothing to disk. Spans, findings and silences are lost at a restart.")
+  private boolean isInMemory;
 
   @Option(
       names = "--keep-for",
       paramLabel = "TIME",
       converter = DurationConverter.Retention.class,
       description =
-          "With --data or --store: deletes spans this long after they were received, such as 90m, 36h or 14d."
+          "Deletes spans this long after they were received, such as 90m, 36h or 14d."
               + " That can take an hour longer, in ClickHouse six (default: 14d; existing tables of ClickHouse keep their time).")
   private Duration retention;
 
@@ -45,16 +55,16 @@ final class StorageOptions {
       paramLabel = "SIZE",
       converter = SizeConverter.Disk.class,
       description =
-          "With --data: deletes the oldest spans when they take more than this, such as 512m, 20g"
+          "Deletes the oldest spans when they take more than this, such as 512m, 20g"
               + " or 1t. The log of recent spans and archived traces are not included (default:"
-              + " 20g).")
+              + " 2g; with --data, 20g).")
   private Long maxBytes;
 
   @Option(
       names = "--durability",
       paramLabel = "sync|interval",
       description =
-          "With --data: \"sync\" writes spans to disk before it acknowledges them. \"interval\""
+          "\"sync\" writes spans to disk before it acknowledges them. \"interval\""
               + " syncs the disk every 200 ms: a power failure can lose the spans of the last 200"
               + " ms, a crash of the process none (default: sync).")
   private String durability;
@@ -66,11 +76,35 @@ final class StorageOptions {
 
   /** Adds the store to a configuration whose spans are in memory. */
   BackendConfig applyTo(BackendConfig config) {
-    return storeOptions
-        .clickHouse()
+    var clickHouse = storeOptions.clickHouse();
+    if (isInMemory
+        && (clickHouse.isPresent()
+            || Stream.of(directory, retention, maxBytes, durability).anyMatch(Objects::nonNull))) {
+      throw invalid(
+          "--in-memory takes no --data, --store, --keep-for, --keep-bytes or --durability");
+    }
+    int port = config.ports().query();
+    if (isInMemory || port == 0) { // no later backend would have the same free port
+      return config;
+    }
+    return clickHouse
         .map(options -> config.withClickHouse(withRetention(options)))
-        .or(() -> data().map(config::withData))
-        .orElse(config);
+        .orElseGet(() -> config.withData(data(port)));
+  }
+
+  /** Starts a backend with the configuration of {@link #applyTo}. */
+  public Backend start(BackendConfig config) {
+    if (directory != null || config.data().isEmpty()) {
+      return Backend.start(config);
+    }
+    try {
+      UserDataFolder.create(config.data().get().path());
+      return Backend.start(config);
+    } catch (DataDirectoryException e) {
+      throw e.isInUse() // by a backend with the same ports
+          ? new PortInUseException(config.ports().query(), "the web UI and queries", e)
+          : new UserErrorException(e.getMessage() + " Use --data DIR, or --in-memory.", e);
+    }
   }
 
   private ClickHouseOptions withRetention(ClickHouseOptions options) {
@@ -79,11 +113,12 @@ final class StorageOptions {
           "--data and --store: specify one; with ClickHouse, the backend needs no directory");
     }
     if (maxBytes != null) {
-      throw invalid("--keep-bytes applies only to --data: limit ClickHouse's size with --keep-for");
+      throw invalid(
+          "--keep-bytes does not apply with --store: limit ClickHouse's size with --keep-for");
     }
     if (durability != null) {
       throw invalid(
-          "--durability applies only to --data: for ClickHouse, see docs/operate/clickhouse.md");
+          "--durability does not apply with --store: for ClickHouse, see docs/operate/clickhouse.md");
     }
     try {
       return retention == null ? options : options.withKeepFor(retention);
@@ -92,19 +127,16 @@ final class StorageOptions {
     }
   }
 
-  private Optional<DataDirectory> data() {
+  private DataDirectory data(int port) {
     if (durability != null && !List.of("sync", "interval").contains(durability)) {
       throw invalid("--durability: \"" + durability + "\" is neither sync nor interval");
     }
-    if (directory == null) {
-      if (retention != null || maxBytes != null || durability != null) {
-        throw invalid(
-            "--keep-for, --keep-bytes and --durability need --data DIR; --keep-for also works with --store");
-      }
-      return Optional.empty();
-    }
-    DataDirectory data = DataDirectory.at(directory).withRetention(retention(), maxBytes());
-    return Optional.of(isSynced() ? data : data.withSyncInterval(SYNC_INTERVAL));
+    Path path =
+        directory != null
+            ? directory
+            : UserDataFolder.of(port, System.getProperty("os.name"), System.getenv());
+    DataDirectory data = DataDirectory.at(path).withRetention(retention(), maxBytes());
+    return isSynced() ? data : data.withSyncInterval(SYNC_INTERVAL);
   }
 
   private ParameterException invalid(String message) {
@@ -116,7 +148,7 @@ final class StorageOptions {
   }
 
   private long maxBytes() {
-    return maxBytes == null ? 20L << 30 : maxBytes;
+    return maxBytes != null ? maxBytes : (directory == null ? 2L : 20L) << 30;
   }
 
   private boolean isSynced() {
@@ -124,18 +156,18 @@ final class StorageOptions {
   }
 
   /** Where a backend with the configuration of {@link #applyTo} stores spans. */
-  String description(BackendConfig config, Backend backend) {
+  public String description(BackendConfig config, Backend backend) {
     if (config.clickHouse().isPresent()) {
       return "Spans are stored for %s in %s."
           .formatted(
               text(backend.keepFor().orElseThrow()), StoreOptions.place(config.clickHouse().get()));
     }
-    if (directory == null) {
-      return "Spans are kept in memory, until it stops.";
+    if (config.data().isEmpty()) {
+      return "Spans and findings are kept in memory, until it stops.";
     }
     return "Spans are stored in %s for %s, up to %s.%n%s"
         .formatted(
-            directory.toAbsolutePath().normalize(),
+            config.data().get().path().toAbsolutePath().normalize(),
             text(retention()),
             maxBytes() % (1 << 30) == 0 ? (maxBytes() >> 30) + " GiB" : (maxBytes() >> 20) + " MiB",
             isSynced()

@@ -16,13 +16,13 @@ import picocli.CommandLine.Spec;
     name = "up",
     header = "Starts the backend for your own application.",
     description = {
-      "It receives spans over OTLP and from Zipkin and Jaeger clients, stores them in memory, a"
-          + " directory or ClickHouse, and displays them in its web UI. Ctrl-C stops it."
+      "It receives spans over OTLP and from Zipkin and Jaeger clients, stores them on disk, in"
+          + " memory or in ClickHouse, and displays them in its web UI. Ctrl-C stops it."
     },
     abbreviateSynopsis = true,
     footer = {
-      "  meshspan up",
-      "  meshspan up --data spans          keeps spans across restarts",
+      "  meshspan up                       keeps spans and findings across restarts",
+      "  meshspan up --in-memory           leaves nothing on disk",
       "  meshspan up --data spans --keep-for 3d --keep-bytes 5g",
       "                                    for at most 3 days and 5 GiB",
       "  meshspan up --store clickhouse=http://ch-1:8123,http://ch-2:8123",
@@ -47,11 +47,11 @@ public final class UpCommand implements Callable<Integer> {
     BackendConfig config = options.config();
     HeapTrimmer.enable();
     ClassArchive.writeIfRequested();
-    Backend backend = Backend.start(config);
+    Backend backend = options.storage().start(config);
     Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "meshspan-stop"));
     new StartupMessage(out, config.access()).print(backend);
     options.receiveOptions.notice().ifPresent(out::println);
-    out.printf("%s%nPress Ctrl-C to stop.%n", options.storageOptions.description(config, backend));
+    out.printf("%s%nPress Ctrl-C to stop.%n", options.storage().description(config, backend));
     new CountDownLatch(1).await(); // until a signal stops the process
     return 0;
   }

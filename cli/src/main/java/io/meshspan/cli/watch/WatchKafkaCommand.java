@@ -132,13 +132,17 @@ final class WatchKafkaCommand implements Callable<Integer> {
 
   private Destination startBackend() {
     BackendConfig config = isOnce ? backendOptions.config(Ports.free()) : backendOptions.config();
+    var storage = backendOptions.storage();
     // A watcher runs for weeks, and so fills any store in memory.
     StoreLimits usual = config.storeLimits();
     long bytes = Math.max(32 << 20, usual.bytes() / 16);
     StoreLimits limits = new StoreLimits(usual.spans(), usual.spansPerTrace(), bytes);
     try {
-      Backend backend = Backend.start(isOnce ? config : config.withStoreLimits(limits));
+      Backend backend = storage.start(isOnce ? config : config.withStoreLimits(limits));
       stops.push(backend::close);
+      if (!isOnce) {
+        spec.commandLine().getOut().println(storage.description(config, backend));
+      }
       URI page = URI.create(config.access().pageUrl(backend.queryPort()));
       URI otlp = URI.create(config.access().url(backend.otlpHttpPort()));
       return new Destination(spec, otlp, Optional.of(page));

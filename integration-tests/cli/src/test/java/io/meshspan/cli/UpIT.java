@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,56 @@ final class UpIT {
       assertThat(get(16_686 + offset, "/api/traces/" + TRACE).body())
           .contains("raft.leader_election");
     }
+  }
+
+  @Test
+  void keepsSpansInTheUsersDataFolderByDefault() throws Exception {
+    int offset = MeshspanProcess.freePortOffset();
+    Path data = folder.resolve("meshspan").resolve("" + (16_686 + offset));
+    try (MeshspanProcess up = upWithDataHome(folder, offset)) {
+      assertThat(up.awaitOut("Press Ctrl-C to stop").out())
+          .contains("stored in " + data + " for 14 d, up to 2 GiB");
+      assertThat(sendOneSpan(4_318 + offset).statusCode()).isEqualTo(200);
+      try (MeshspanProcess second = upWithDataHome(folder, offset)) {
+        assertThat(second.awaitEnd()).isOne();
+        assertThat(second.err()).contains("Port " + (16_686 + offset), "--port-offset");
+      }
+    }
+    try (MeshspanProcess again = upWithDataHome(folder, offset)) {
+      again.awaitOut("Press Ctrl-C to stop");
+      assertThat(get(16_686 + offset, "/api/traces/" + TRACE).body())
+          .contains("raft.leader_election");
+    }
+  }
+
+  @Test
+  void leavesNothingOnDiskIfAskedTo() throws Exception {
+    int offset = MeshspanProcess.freePortOffset();
+    try (MeshspanProcess up = upWithDataHome(folder, offset, "--in-memory")) {
+      assertThat(up.awaitOut("Press Ctrl-C to stop").out()).contains("kept in memory");
+      assertThat(sendOneSpan(4_318 + offset).statusCode()).isEqualTo(200);
+      up.terminate();
+    }
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void namesTheAlternativesToAnUnwritableDataFolder() throws Exception {
+    Path file = Files.writeString(folder.resolve("file"), "not a directory");
+    try (MeshspanProcess up = upWithDataHome(file, MeshspanProcess.freePortOffset())) {
+      assertThat(up.awaitEnd()).isOne();
+      assertThat(up.err()).hasLineCount(1).contains(file.toString(), "--data DIR", "--in-memory");
+    }
+  }
+
+  private static MeshspanProcess upWithDataHome(Path home, int offset, String... options) {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            MeshspanProcess.command(
+                MeshspanProcess.JAR, List.of(), "up", "--port-offset=" + offset));
+    builder.command().addAll(List.of(options));
+    builder.environment().put(MeshspanProcess.DATA_HOME, home.toString());
+    return MeshspanProcess.start(builder);
   }
 
   @Test

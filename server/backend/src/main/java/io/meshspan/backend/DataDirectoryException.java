@@ -1,5 +1,6 @@
 package io.meshspan.backend;
 
+import io.meshspan.store.disk.StoreInUseException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -13,6 +14,11 @@ public final class DataDirectoryException extends RuntimeException {
 
   DataDirectoryException(Path directory, IOException cause) {
     super("Cannot store spans in " + directory + ": " + reason(cause), cause);
+  }
+
+  /** Whether another backend has the directory open. */
+  public boolean isInUse() {
+    return getCause() instanceof StoreInUseException;
   }
 
   // The message of these exceptions is only the path.

@@ -4,7 +4,7 @@ package io.meshspan.backend;
 public final class PortInUseException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  PortInUseException(int port, String purpose, Throwable cause) {
+  public PortInUseException(int port, String purpose, Throwable cause) {
     super(
         "Port "
             + port

@@ -177,7 +177,7 @@ public final class DiskStore extends SnapshotQueries {
     Optional<DirectoryLock> lock = DirectoryLock.tryLock(directory, "io.meshspan.store.disk");
     if (lock.isEmpty()) {
       String name = Files.exists(owner) ? Files.readString(owner, UTF_8).strip() : "a process";
-      throw new IOException(
+      throw new StoreInUseException(
           "the store %s is in use by %s; end that process or choose another directory"
               .formatted(directory, name));
     }

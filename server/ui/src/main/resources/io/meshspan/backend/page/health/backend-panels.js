@@ -92,7 +92,7 @@ function store(status) {
   return stats([
     clickHouse
       ? {label: 'Store', value: 'ClickHouse', note: `database ${clickHouse.database}, at ${clickHouse.urls.join(', ')}`}
-      : {label: 'Store', value: disk ? 'Disk' : 'Memory', note: disk ? '' : 'lost on exit; use --data'},
+      : {label: 'Store', value: disk ? 'Disk' : 'Memory', note: disk ? '' : 'lost on exit'},
     clickHouse
       ? {label: 'Size', value: byteSize(clickHouse.bytes), note: 'one replica'}
       : disk

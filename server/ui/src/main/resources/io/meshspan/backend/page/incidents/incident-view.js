@@ -129,7 +129,7 @@ class IncidentView extends LitElement {
   gone() {
     return html`<page-state
       .heading=${`There is no incident ${this.number}`}
-      text="It may be too old. A backend without --data forgets incidents when it stops."
+      text="It may be too old. A backend with --in-memory forgets incidents when it stops."
       ><a href=${pathTo('/incidents')}>All incidents</a></page-state
     >`;
   }

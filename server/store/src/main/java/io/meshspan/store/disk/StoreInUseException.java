@@ -1,0 +1,12 @@
+package io.meshspan.store.disk;
+
+import java.io.IOException;
+
+/** Another store has the directory open. */
+public final class StoreInUseException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  StoreInUseException(String message) {
+    super(message);
+  }
+}
