@@ -31,11 +31,12 @@ COPY --from=build /src/agent/target/meshspan-agent.jar ./
 # Page and Jaeger's API (over gRPC too), OTLP over gRPC and HTTP, Tempo's API, Jaeger's Thrift and sampling, Zipkin, metrics and health.
 EXPOSE 16686 16685 4317 4318 3200 14268 6831/udp 5778 9411 8888
 VOLUME /data
+# Arguments without --data also store on the volume.
+ENV XDG_DATA_HOME=/data
 # The JVM exits when it runs out of memory, so that it is restarted instead of looking alive. Acknowledged spans survive.
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-jar", "meshspan.jar"]
-# A container is unreachable until its ports are published. If you publish them beyond loopback, use a token
-# and a certificate in place of --insecure: docs/operate/access.md.
-CMD ["up", "--data", "/data", "--listen", "0.0.0.0", "--insecure"]
+# Mount a token here, or pass arguments with --insecure: docs/operate/backend.md.
+CMD ["up", "--data", "/data", "--listen", "0.0.0.0", "--token-file", "/run/secrets/meshspan-token"]
 # With --tls-cert the port speaks only TLS. The certificate is not checked: it need not name 127.0.0.1, and no secret is sent.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s --retries=3 \
   CMD for scheme in http https; do curl -fsk --noproxy '*' --max-time 2 -o /dev/null $scheme://127.0.0.1:8888/health/ready && exit 0; done; exit 1

@@ -1,4 +1,4 @@
-# The services of compose.yaml. They need the secret "clickhouse" with the key "password": see README.md.
+# The services of compose.yaml. They need secrets with a password and tokens: see README.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [kubernetes/clickhouse.yaml, kubernetes/meshspan.yaml]

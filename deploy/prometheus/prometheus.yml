@@ -12,6 +12,8 @@ rule_files: [rules/*.yaml]
 scrape_configs:
   - job_name: meshspan
     static_configs: [{targets: ["meshspan:8888"]}]
+    # Kubernetes mounts the token here. In Compose, the backend has none and ignores the placeholder.
+    authorization: {credentials_file: read-token}
     # Jaeger and Tempo count the same spans under the same names: sums would be twice as large.
     metric_relabel_configs: [{source_labels: [__name__], regex: "traces_.*", action: drop}]
   - job_name: mesh

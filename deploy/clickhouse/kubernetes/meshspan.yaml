@@ -1,4 +1,4 @@
-# Meshspan's backend without a disk, and without authentication. Any pod takes any span and answers any query.
+# Meshspan's backend without a disk. Any pod takes any span and answers any query.
 apiVersion: v1
 kind: Service
 metadata: {name: meshspan}
@@ -48,13 +48,9 @@ spec:
             - --store-user=meshspan
             - --store-password-file=/run/secrets/clickhouse/password
             - --listen=0.0.0.0
-            - --insecure
-            - --host=meshspan
-            - --host=meshspan.$(NAMESPACE)
-            - --host=meshspan.$(NAMESPACE).svc
-            - --host=meshspan.$(NAMESPACE).svc.cluster.local
-          env:
-            - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - --token-file=/etc/meshspan/token
+            - --send-token-file=/etc/meshspan/send-token
+            - --read-token-file=/etc/meshspan/read-token
           ports:
             - {name: health, containerPort: 8888}
           startupProbe:
@@ -77,10 +73,18 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: password, mountPath: /run/secrets/clickhouse, readOnly: true}
+            - {name: token, mountPath: /etc/meshspan, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: password, secret: {secretName: clickhouse, defaultMode: 0440}}
         - {name: tmp, emptyDir: {}}
+        - name: token
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret: {name: meshspan-token}
+              - secret: {name: meshspan-send-token, items: [{key: token, path: send-token}]}
+              - secret: {name: meshspan-read-token, items: [{key: token, path: read-token}]}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

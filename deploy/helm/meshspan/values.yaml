@@ -6,11 +6,13 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Names of existing Secrets with the key "token". Without any, everybody in the cluster can read and send spans.
+# Names of existing Secrets with the key "token". Without any, the chart generates all three, once.
+# Argo CD and "helm template" would generate new ones each time, so name your own there.
 tokens:
   fullSecret: ""
   sendSecret: "" # watchers use this token, or else the full one
   readSecret: "" # the ServiceMonitor uses this token, or else the full one
+insecure: false # true generates no tokens: everybody in the cluster can read and send spans
 
 service:
   type: ClusterIP # NodePort and LoadBalancer need a token
@@ -33,7 +35,7 @@ ingress:
   proxyService: {} # {name: oauth2-proxy, port: 4180} sends browsers to a sign-on proxy first
   otlp: false # also routes /v1/traces and /v1/logs, for senders outside the cluster
 
-# Single sign-on, as in docs/operate/sign-on.md. It needs tokens.sendSecret.
+# Single sign-on, as in docs/operate/sign-on.md. It needs tokens.
 sso: {}
 #  issuer, audience, keys, jwtHeader, groupsClaim   verify a JWT
 #  proxies, userHeader, groupsHeader                or trust the headers from these addresses

@@ -77,6 +77,7 @@ spec:
               value: "service.instance.id=$(POD_NAMESPACE).$(POD_NAME).node,k8s.namespace.name=$(POD_NAMESPACE),\
                 k8s.pod.name=$(POD_NAME),k8s.container.name=node,k8s.node.name=$(HOST_NAME)"
             - {name: OTEL_EXPORTER_OTLP_ENDPOINT, value: "http://meshspan:4318"}
+            - {name: MESHSPAN_TOKEN_FILE, value: /mnt/meshspan/token}
             # Metrics for Prometheus.
             - {name: OTEL_METRICS_EXPORTER, value: prometheus}
             - {name: OTEL_EXPORTER_PROMETHEUS_HOST, value: 0.0.0.0}
@@ -94,9 +95,11 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: run, mountPath: /run/mesh, readOnly: true}
+            - {name: meshspan-token, mountPath: /mnt/meshspan, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: root, secret: {secretName: mesh-root, defaultMode: 0440}}
+        - {name: meshspan-token, secret: {secretName: meshspan-send-token, optional: true}}
         - {name: run, emptyDir: {}}
         - {name: tmp, emptyDir: {}} # not one for both: each JVM is process 1 to itself, and says so there
         - {name: identity-tmp, emptyDir: {}}

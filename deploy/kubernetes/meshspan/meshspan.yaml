@@ -1,4 +1,4 @@
-# Meshspan's backend, with its spans on a volume and without authentication. To add a token, see docs/operate/kubernetes.md.
+# Meshspan's backend, with its spans on a volume. It needs three secrets with tokens: see docs/operate/kubernetes.md.
 apiVersion: v1
 kind: Service
 metadata: {name: meshspan}
@@ -36,18 +36,13 @@ spec:
         - name: meshspan
           image: meshspan:1
           imagePullPolicy: IfNotPresent
-          # Without a token, only these host names are accepted. This prevents DNS rebinding.
           args:
             - up
             - --data=/data
             - --listen=0.0.0.0
-            - --insecure
-            - --host=meshspan
-            - --host=meshspan.$(NAMESPACE)
-            - --host=meshspan.$(NAMESPACE).svc
-            - --host=meshspan.$(NAMESPACE).svc.cluster.local
-          env:
-            - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - --token-file=/etc/meshspan/token
+            - --send-token-file=/etc/meshspan/send-token
+            - --read-token-file=/etc/meshspan/read-token
           ports:
             - {name: health, containerPort: 8888}
           startupProbe: # what it had not written in order before a kill is read again first
@@ -70,9 +65,17 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: token, mountPath: /etc/meshspan, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: tmp, emptyDir: {}}
+        - name: token
+          projected:
+            defaultMode: 0440
+            sources:
+              - secret: {name: meshspan-token}
+              - secret: {name: meshspan-send-token, items: [{key: token, path: send-token}]}
+              - secret: {name: meshspan-read-token, items: [{key: token, path: read-token}]}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

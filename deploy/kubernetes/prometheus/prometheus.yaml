@@ -55,11 +55,14 @@ spec:
             - {name: data, mountPath: /prometheus}
       volumes:
         - name: configuration
-          configMap:
-            name: prometheus
-            items:
-              - {key: prometheus.yml, path: prometheus.yml}
-              - {key: meshspan.yaml, path: rules/meshspan.yaml}
+          projected:
+            sources:
+              - configMap:
+                  name: prometheus
+                  items:
+                    - {key: prometheus.yml, path: prometheus.yml}
+                    - {key: meshspan.yaml, path: rules/meshspan.yaml}
+              - secret: {name: meshspan-read-token, optional: true, items: [{key: token, path: read-token}]}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

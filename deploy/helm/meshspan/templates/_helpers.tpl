@@ -14,9 +14,21 @@ app.kubernetes.io/instance: {{ quote .Release.Name }}
 {{- end }}
 {{- end }}
 
+{{/* Empty if the user names a Secret with a token, or asks for no tokens. */}}
+{{- define "meshspan.generatesTokens" -}}
+{{ if not (or .Values.insecure (compact (values .Values.tokens))) }}true{{ end }}
+{{- end }}
+
+{{/* The values "tokens" as YAML, with the names of the generated Secrets. */}}
+{{- define "meshspan.tokens" -}}
+{{- $name := include "meshspan.fullname" . }}
+{{- $generated := dict "fullSecret" (print $name "-token") "sendSecret" (print $name "-send-token") "readSecret" (print $name "-read-token") }}
+{{- empty (include "meshspan.generatesTokens" .) | ternary .Values.tokens $generated | toYaml }}
+{{- end }}
+
 {{/* Empty if the backend has no token. */}}
 {{- define "meshspan.hasTokens" -}}
-{{ if compact (values .Values.tokens) }}true{{ end }}
+{{ if include "meshspan.tokens" . | fromYaml | values | compact }}true{{ end }}
 {{- end }}
 
 {{/*

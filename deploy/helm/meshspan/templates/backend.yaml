@@ -1,7 +1,7 @@
 {{- $name := include "meshspan.fullname" . }}
 {{- $args := list "up" "--listen=0.0.0.0" }}
 {{- $volumes := dict }}
-{{- $tokens := .Values.tokens }}
+{{- $tokens := include "meshspan.tokens" . | fromYaml }}
 
 {{- if and $tokens.sendSecret (not (or $tokens.fullSecret $tokens.readSecret .Values.sso)) }}
   {{- fail "with only tokens.sendSecret, nobody can read; set tokens.fullSecret or tokens.readSecret too" }}
@@ -30,7 +30,7 @@
 
 {{- with .Values.sso }}
   {{- if not (include "meshspan.hasTokens" $) }}
-    {{- fail "sso covers only the web UI's port; set tokens.sendSecret, so that the other ports need a token" }}
+    {{- fail "sso covers only the web UI's port; set insecure to false, so that the other ports need a token" }}
   {{- else if eq (empty .issuer) (empty .proxies) }}
     {{- fail "set either sso.issuer or sso.proxies, so that the backend can verify an identity" }}
   {{- else if not (or .readGroups .fullGroups) }}
@@ -55,6 +55,8 @@
     {{- $mebibytes := mul (regexFind "[0-9]+" $size) (hasSuffix "Ti" $size | ternary 1048576 1024) }}
     {{- $args = append $args (printf "--keep-bytes=%dm" (div (mul $mebibytes 80) 100)) }}
   {{- end }}
+{{- else if not (regexMatch "--(data|store|in-memory)\\b" (join " " .Values.extraArgs)) }}
+  {{- $args = append $args "--in-memory" }}
 {{- end }}
 
 {{- if .Values.diagnosis }}

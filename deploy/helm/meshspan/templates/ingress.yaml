@@ -2,7 +2,7 @@
 {{- $ingress := .Values.ingress }}
 {{- $name := include "meshspan.fullname" . }}
 {{- if not (include "meshspan.hasTokens" .) }}
-  {{- fail "an Ingress lets anyone outside the cluster read spans; set tokens.fullSecret, or sso and tokens.sendSecret" }}
+  {{- fail "an Ingress lets anyone outside the cluster read spans; set insecure to false" }}
 {{- end }}
 {{- $page := $ingress.proxyService | default (dict "name" $name "port" 16686) -}}
 apiVersion: networking.k8s.io/v1

@@ -1,5 +1,5 @@
 {{- if and (ne .Values.service.type "ClusterIP") (not (include "meshspan.hasTokens" .)) }}
-  {{- fail "this service.type lets anyone outside the cluster read and send spans; set tokens.fullSecret, or use ClusterIP" }}
+  {{- fail "this service.type lets anyone outside the cluster read and send spans; set insecure to false, or use ClusterIP" }}
 {{- end -}}
 apiVersion: v1
 kind: Service

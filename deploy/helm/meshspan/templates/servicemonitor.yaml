@@ -13,7 +13,8 @@ spec:
       interval: {{ .Values.serviceMonitor.interval }}
       honorLabels: true # the label "service" names the traced service
       {{- if include "meshspan.hasTokens" . }}
-      {{- $secret := or .Values.tokens.readSecret .Values.tokens.fullSecret | required "Prometheus needs a token that can read; set tokens.readSecret" }}
+      {{- $tokens := include "meshspan.tokens" . | fromYaml }}
+      {{- $secret := or $tokens.readSecret $tokens.fullSecret | required "Prometheus needs a token that can read; set tokens.readSecret" }}
       authorization:
         credentials: {name: {{ quote $secret }}, key: token}
       {{- end }}

@@ -1,4 +1,5 @@
 {{- $backend := include "meshspan.fullname" . }}
+{{- $tokens := include "meshspan.tokens" . | fromYaml }}
 {{- $names := list }}
 {{- range .Values.watchers }}
   {{- if has .name $names }}
@@ -9,7 +10,7 @@
   {{- $volumes := dict }}
 
   {{- if include "meshspan.hasTokens" $ }}
-    {{- $secret := or $.Values.tokens.sendSecret $.Values.tokens.fullSecret | required "watchers need a token that can send; set tokens.sendSecret" }}
+    {{- $secret := or $tokens.sendSecret $tokens.fullSecret | required "watchers need a token that can send; set tokens.sendSecret" }}
     {{- $args = append $args "--token-file=/etc/meshspan/token/token" }}
     {{- $_ := set $volumes "/etc/meshspan/token" (include "meshspan.tokenVolume" $secret | fromYaml) }}
   {{- end }}

@@ -87,6 +87,20 @@ final class ClickHouseFilesTest {
   }
 
   @Test
+  void backendsOnKubernetesHaveTheTokensOfTheOneWithADisk() throws IOException {
+    List<String> tokens =
+        texts(Manifests.container("meshspan").path("args")).stream()
+            .filter(each -> each.contains("token-file"))
+            .toList();
+    assertThat(tokens).hasSize(3);
+    assertThat(texts(container("meshspan").path("args")))
+        .containsAll(tokens)
+        .doesNotContain("--insecure");
+    assertThat(manifest("meshspan").get(1).findValues("projected"))
+        .isEqualTo(Manifests.pod("meshspan").findValues("projected"));
+  }
+
+  @Test
   void theDefaultSetupHasNoReplication() throws IOException {
     assertThat(config(FOLDER, "server.xml")).doesNotContain("<macros>", "<zookeeper>");
     assertThat(compose("clickhouse").path("services").fieldNames())

@@ -129,6 +129,20 @@ final class DeployFilesTest {
                     .as(String.join(" ", words))
                     .doesNotThrowAnyException())
         .allSatisfy(words -> assertThat(words).contains("up", "--data"));
+    assertThat(commands.get(0)).contains("--token-file").doesNotContain("--insecure");
+  }
+
+  @Test
+  void everyComposeFilePublishesOnlyOnLoopback() throws IOException {
+    List<String> ports = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(DEPLOY)) {
+      for (Path file : files.filter(each -> each.endsWith("compose.yaml")).toList()) {
+        for (var published : Manifests.documents(file).get(0).findValues("ports")) {
+          ports.addAll(Manifests.texts(published));
+        }
+      }
+    }
+    assertThat(ports).hasSizeGreaterThan(20).allMatch(port -> port.startsWith("127.0.0.1:"));
   }
 
   /** Compose rejects a profile if a service depends on one outside of it. */

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,8 +76,14 @@ final class HelmChartIT {
     startServer();
     helm(0, "lint", "--strict", ".");
     assertThat(helm(0, "install", "meshspan", "."))
-        .contains("port-forward service/meshspan 16686", "There is no token", "cannot be pulled");
+        .contains(
+            "port-forward service/meshspan 16686",
+            "get secret meshspan-token",
+            "get secret meshspan-send-token",
+            "cannot be pulled");
     assertBackendIsThatOfTheManifests();
+    Map<String, String> tokens = generatedTokens();
+    assertThat(tokens.values()).doesNotHaveDuplicates().allMatch(each -> each.matches("\\w{43}"));
 
     helm(
         0,
@@ -96,6 +103,7 @@ final class HelmChartIT {
     assertThat(get(DEPLOYMENTS).findValuesAsText("azure.workload.identity/use"))
         .containsExactly("true");
     assertContainersRun();
+    assertThat(generatedTokens()).as("after an upgrade").isEqualTo(tokens);
 
     helm(0, "uninstall", "meshspan");
     for (String kind : List.of(DEPLOYMENTS, MONITORS, CORE + "services", CORE + "configmaps")) {
@@ -103,6 +111,35 @@ final class HelmChartIT {
     }
     assertThat(get(CORE + "persistentvolumeclaims/meshspan").findValues("deletionTimestamp"))
         .isEmpty();
+    helm(0, "install", "meshspan", ".");
+    assertThat(generatedTokens()).as("after a new installation").isEqualTo(tokens);
+  }
+
+  @Test
+  void anOpenInstallationGetsTokensAtAnUpgradeAndAReplacedTokenStays() throws Exception {
+    startServer();
+    assertThat(helm(0, "install", "meshspan", ".", "--set=insecure=true"))
+        .contains("There is no token");
+    assertThat(get(CORE + "secrets").findValues("token")).isEmpty();
+
+    helm(0, "upgrade", "meshspan", ".", "--reset-values");
+    assertThat(admittedPod("meshspan").toString()).doesNotContain("--insecure");
+    assertThat(server.send("DELETE", CORE + "secrets/meshspan-token", "").statusCode())
+        .isEqualTo(200);
+    create(CORE + "secrets", "metadata: {name: meshspan-token}\nstringData: {token: replaced}");
+    Map<String, String> tokens = generatedTokens();
+
+    helm(0, "upgrade", "meshspan", ".");
+    helm(0, "rollback", "meshspan", "2");
+    assertThat(generatedTokens()).isEqualTo(tokens).containsEntry("meshspan-token", "replaced");
+  }
+
+  private Map<String, String> generatedTokens() throws Exception {
+    Map<String, String> tokens = new HashMap<>();
+    for (String name : List.of("meshspan-token", "meshspan-send-token", "meshspan-read-token")) {
+      tokens.put(name, tokenOf(name));
+    }
+    return tokens;
   }
 
   @ParameterizedTest
@@ -111,7 +148,11 @@ final class HelmChartIT {
       textBlock =
           """
       persistence.existingClaim=mine | claimName: mine          | kind: PersistentVolumeClaim
-      persistence.enabled=false      | emptyDir                 | /data
+      persistence.enabled=false      | --in-memory              | /data
+      persistence.enabled=false,extraArgs={--store=clickhouse=http://c:8123} | --token-file | --in-memory
+      insecure=true                  | --host=release-name-meshspan.tracing.svc | kind: Secret
+      tokens.readSecret=mine         | --read-token-file        | kind: Secret
+      service.type=LoadBalancer      | --token-file             | --insecure
       persistence.storageClass=fast  | storageClassName: "fast" | kind: ConfigMap
       persistence.size=5Gi           | --keep-bytes=4096m       | 25Gi
       extraArgs={--keep-bytes=1g}    | --keep-bytes=1g          | --keep-bytes=20480m
@@ -136,12 +177,12 @@ final class HelmChartIT {
       {model: {name: m}}                               | endpoint
       {watchers: [{name: a}]}                          | bootstrapServers
       {watchers: [{name: a, bootstrapServers: kafka}]} | bootstrapServers
-      {service: {type: LoadBalancer}}                  | set tokens.fullSecret
+      {service: {type: LoadBalancer}, insecure: true}  | set insecure to false
       {tokens: {sendSecret: s}}                        | nobody can read
-          {ingress: {enabled: true, host: h}}              | set tokens.fullSecret
+          {ingress: {enabled: true, host: h}, insecure: true} | set insecure to false
           {ingress: {enabled: true}, tokens: {fullSecret: f}} | set ingress.host
           {sso: {issuer: i, keys: k}}                      | audience
-          {sso: {proxies: [p], userHeader: u}}             | set tokens.sendSecret
+          {sso: {proxies: [p], userHeader: u}, insecure: true} | set insecure to false
           {sso: {readGroups: [g]}, tokens: {sendSecret: s}} | either sso.issuer or sso.proxies
           {basePath: tracing}                              | basePath
       {watchers: [&a {name: a, bootstrapServers: "k:1"}, *a]}                   | two watchers
@@ -240,14 +281,20 @@ final class HelmChartIT {
     }
   }
 
-  /** {@link KubernetesIT} runs the manifests' backend, and tries its host names. */
+  /** {@link KubernetesIT} runs the manifests' backend, and tries its tokens. */
   private void assertBackendIsThatOfTheManifests() throws Exception {
     Start manifest =
         Manifests.start(Manifests.container("meshspan"), Map.of("metadata.namespace", "tracing"));
     assertThat(texts(admittedPod("meshspan").at("/containers/0/args")))
-        .containsAll(manifest.arguments());
+        .map(each -> each.replaceFirst("/token$", ""))
+        .containsAll(
+            manifest.arguments().stream().filter(each -> !each.endsWith("/token")).toList())
+        .contains("--token-file=/etc/meshspan/token");
     assertThat(get(CORE + "services/meshspan").findValues("port"))
-        .isEqualTo(Manifests.object("meshspan", "Service").findValues("port"));
+        .isEqualTo(
+            Manifests.object("meshspan", "Service").findValues("port").stream()
+                .filter(port -> port.asInt() != 6_831) // UDP carries no token
+                .toList());
   }
 
   private void assertContainersRun() throws Exception {
@@ -260,7 +307,7 @@ final class HelmChartIT {
       }
       JsonNode scrape = get(MONITORS + "/meshspan").at("/spec/endpoints/0");
       assertThat(statusOf(scrape, "none")).isEqualTo(401);
-      assertThat(statusOf(scrape, tokenOf(scrape.at("/authorization/credentials/name"))))
+      assertThat(statusOf(scrape, tokenOf(scrape.at("/authorization/credentials/name").asText())))
           .isEqualTo(200);
 
       try (MeshspanProcess watcher = run(admittedPod("meshspan-watcher-payments"))) {
@@ -354,7 +401,7 @@ final class HelmChartIT {
     JsonNode secret = volume.path("secret");
     if (secret.has("items")) {
       Path file = mount.resolve(secret.at("/items/0/path").asText());
-      Files.writeString(file, tokenOf(secret.path("secretName")));
+      Files.writeString(file, tokenOf(secret.path("secretName").asText()));
       assertThat(secret.path("defaultMode").asInt()).isEqualTo(0440);
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
     } else if (volume.has("secret")) {
@@ -373,8 +420,8 @@ final class HelmChartIT {
     }
   }
 
-  private static String tokenOf(JsonNode secretName) {
-    return "content-of-" + secretName.asText();
+  private String tokenOf(String secret) throws Exception {
+    return new String(get(CORE + "secrets/" + secret).at("/data/token").binaryValue(), UTF_8);
   }
 
   private int statusOf(JsonNode endpoint, String token) throws Exception {

@@ -79,15 +79,16 @@ final class KubernetesFilesTest {
               files
                   .filter(Files::isRegularFile)
                   .map(each -> folder.relativize(each).toString())
-                  .filter(each -> !each.matches("kustomization\\.yaml|.*\\.test\\.yaml")))
+                  .filter(
+                      each -> !each.matches("kustomization\\.yaml|.*\\.test\\.yaml|read-token")))
           .containsExactlyInAnyOrderElementsOf(generated);
     }
   }
 
   private static JsonNode volumeOf(String name, String configMap) throws IOException {
-    for (JsonNode volume : Manifests.pod(name).path("volumes")) {
-      if (volume.at("/configMap/name").asText().equals(configMap)) {
-        return volume.path("configMap");
+    for (JsonNode volume : Manifests.pod(name).path("volumes").findValues("configMap")) {
+      if (volume.path("name").asText().equals(configMap)) {
+        return volume;
       }
     }
     throw new AssertionError(name + " does not mount the ConfigMap " + configMap);

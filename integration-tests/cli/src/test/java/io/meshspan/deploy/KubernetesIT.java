@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.meshspan.api.FilePermissions;
 import io.meshspan.cli.MeshspanProcess;
 import io.meshspan.cli.common.BundledJar;
 import io.meshspan.demo.launcher.DemoApi;
@@ -53,7 +55,7 @@ final class KubernetesIT {
   }
 
   @Test
-  void backendIsReadyAndReachable() throws Exception {
+  void backendIsReadyAndRequiresATokenThatCanRead() throws Exception {
     startBackend();
     JsonNode container = Manifests.container("meshspan");
     for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
@@ -62,10 +64,11 @@ final class KubernetesIT {
       assertThat(statusOf(8_888, asked.path("path").asText())).as(probe).isEqualTo(200);
     }
     for (String name : List.of("meshspan", "meshspan.tracing", "meshspan.tracing.svc")) {
-      assertThat(answerTo(name)).as(name).contains("200");
+      assertThat(answerTo(name, "read-token")).as(name).contains("200");
     }
-    assertThat(answerTo("meshspan.tracing.svc.cluster.local")).contains("200");
-    assertThat(answerTo("elsewhere.example")).doesNotContain("200");
+    assertThat(answerTo("meshspan", "token")).contains("200");
+    assertThat(answerTo("meshspan", "send-token")).contains("403");
+    assertThat(answerTo("meshspan", "unknown")).contains("401");
   }
 
   @Test
@@ -90,25 +93,41 @@ final class KubernetesIT {
     String backend = start.environment().get("OTEL_EXPORTER_OTLP_ENDPOINT");
     assertThat(backend).isEqualTo("http://meshspan:4318");
     builder.environment().put("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:" + at(4_318));
+    assertThat(start.environment()).containsEntry("MESHSPAN_TOKEN_FILE", "/mnt/meshspan/token");
+    builder.environment().put("MESHSPAN_TOKEN_FILE", folder + "/etc/meshspan/send-token");
     builder.environment().put("OTEL_EXPORTER_PROMETHEUS_PORT", String.valueOf(at(9_464)));
     start(builder).awaitOut("READY");
 
     JsonNode ready = container.at("/readinessProbe/httpGet");
     assertThat(portOf(container, ready.path("port").asText())).isEqualTo(9_464);
     assertThat(statusOf(9_464, ready.path("path").asText())).isEqualTo(200);
-    DemoApi api = new DemoApi(offset);
-    await()
-        .atMost(MeshspanProcess.PATIENCE)
-        .until(() -> api.get("/api/traces?service=node-1").path("data").size() > 0);
-    JsonNode process =
-        api.get("/api/traces?service=node-1").at("/data/0/processes").elements().next();
+    await().atMost(MeshspanProcess.PATIENCE).until(() -> tracesOfNode().path("data").size() > 0);
+    JsonNode process = tracesOfNode().at("/data/0/processes").elements().next();
     assertThat(DemoApi.tag(process, "k8s.pod.name")).isEqualTo("node-1");
     assertThat(DemoApi.tag(process, "k8s.namespace.name")).isEqualTo("tracing");
     assertThat(DemoApi.tag(process, "k8s.node.name")).isEqualTo("worker");
     assertThat(DemoApi.tag(process, "service.instance.id")).isEqualTo("tracing.node-1.node");
   }
 
+  private JsonNode tracesOfNode() throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + at(16_686) + "/api/traces?service=node-1");
+    HttpRequest request =
+        HttpRequest.newBuilder(uri).header("Authorization", bearer("read-token")).build();
+    return new ObjectMapper()
+        .readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+  }
+
+  private static String bearer(String file) {
+    return "Bearer content-of-" + file;
+  }
+
   private void startBackend() throws IOException {
+    Path secrets = Files.createDirectories(folder.resolve("etc/meshspan"));
+    for (JsonNode secret : Manifests.pod("meshspan").findValues("secret")) {
+      String name = secret.at("/items/0/path").asText("token");
+      Path file = Files.writeString(secrets.resolve(name), "content-of-" + name);
+      FilePermissions.set(file, "rw-r-----");
+    }
     List<String> arguments = moved(Manifests.start(Manifests.container("meshspan"), POD));
     MeshspanProcess up = MeshspanProcess.start(arguments.toArray(String[]::new));
     running.push(up);
@@ -119,7 +138,10 @@ final class KubernetesIT {
   private List<String> moved(Start start) {
     List<String> arguments = new ArrayList<>();
     for (String argument : start.arguments()) {
-      arguments.add(argument.replaceFirst("^(--data=|unix:|)/", "$1" + folder + "/"));
+      arguments.add(
+          argument
+              .replace("0.0.0.0", "127.0.0.1")
+              .replaceFirst("^(--[a-z-]+=|unix:|)/", "$1" + folder + "/"));
     }
     arguments.addAll(List.of("--port-offset", String.valueOf(offset)));
     return arguments;
@@ -160,13 +182,14 @@ final class KubernetesIT {
         .statusCode();
   }
 
-  /** The status line of the response to a request with this host name. */
-  private String answerTo(String name) throws IOException {
+  /** The status line of the response to a request with this host name and this file's token. */
+  private String answerTo(String name, String tokenFile) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), at(16_686))) {
       socket
           .getOutputStream()
           .write(
-              ("GET / HTTP/1.0\r\nHost: " + name + ":16686\r\n\r\n")
+              "GET /api/services HTTP/1.0\r\nHost: %s:16686\r\nAuthorization: %s\r\n\r\n"
+                  .formatted(name, bearer(tokenFile))
                   .getBytes(StandardCharsets.US_ASCII));
       return new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
