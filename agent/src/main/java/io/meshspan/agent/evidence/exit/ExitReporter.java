@@ -22,6 +22,8 @@ public final class ExitReporter {
   private static final long LIMIT_NANOS = 1_600_000_000;
 
   private static final long FILTER_NANOS = 1_250_000_000;
+  private static final long LOGS_NANOS = 1_400_000_000;
+  private static final long HURRIED_NANOS = 400_000_000;
   private static final long HOOKS_NANOS = 5_000_000_000L;
   private static final long LAST_POLL_NANOS = 600_000_000;
 
@@ -211,6 +213,15 @@ public final class ExitReporter {
     }
     if (isOn) {
       awaitFilter();
+    }
+    filter.setHurried(true); // a search of the jars for one message must not cost the others
+    long hurriedUntil = System.nanoTime() + HURRIED_NANOS;
+    while (filtering.isAlive()
+        && halt.mayFilterUntil(hurriedUntil)
+        && halt.mayFilterUntil(delayedSince + LOGS_NANOS)) {
+      DaemonThreads.park(StandbyThread.POLL_NANOS);
+    }
+    if (isOn) {
       reports.add(report);
     }
     reports.sendQueued();

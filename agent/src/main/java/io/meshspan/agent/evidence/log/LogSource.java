@@ -102,6 +102,7 @@ public final class LogSource implements EvidenceSource {
   /** Polls before an exit, which must not wait for the filter to read shutdown messages. */
   public void pollAtExit(long now, Consumer<EvidenceReport> reports) {
     infos.expectBurst(now);
+    problems.refill(); // there is no later poll
     poll(now, reports);
   }
 

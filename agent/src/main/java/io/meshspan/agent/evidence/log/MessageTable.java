@@ -54,6 +54,10 @@ final class MessageTable {
     steadyAt = now + BURST_NANOS;
   }
 
+  void refill() {
+    tokens = BURST;
+  }
+
   /** Finds or adds a message. Returns null if the table is full. */
   LogMessage get(MessageKey key, long now) {
     usedAt = now;

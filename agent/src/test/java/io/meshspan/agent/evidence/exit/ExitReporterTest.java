@@ -4,9 +4,12 @@ import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.agent.evidence.EvidenceReport;
+import io.meshspan.agent.evidence.FilteredException;
 import io.meshspan.agent.evidence.LoggedError;
 import io.meshspan.agent.evidence.TextFilter;
 import io.meshspan.agent.evidence.UserFolder;
+import io.meshspan.agent.evidence.guard.ExceptionCopy;
 import io.meshspan.agent.evidence.guard.Guards;
 import io.meshspan.agent.evidence.text.KnownNames;
 import io.meshspan.agent.evidence.text.PhraseFilter;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +35,7 @@ final class ExitReporterTest implements ExitHost {
   private final CompletableFuture<Attributes> sent = new CompletableFuture<>();
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile boolean isUnreachable;
+  private volatile boolean isNode;
 
   @Test
   @Tag("slow")
@@ -62,6 +67,64 @@ final class ExitReporterTest implements ExitHost {
 
       assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
     }
+  }
+
+  /** The filter searches a large program's jars for the first message until it is hurried. */
+  @Test
+  @Tag("slow")
+  void aSlowFilterDoesNotLoseTheLastMessages() throws Exception {
+    CountDownLatch hurried = new CountDownLatch(1);
+    TextFilter filter =
+        new TextFilter() {
+          @Override
+          public void setHurried(boolean isHurried) {
+            hurried.countDown();
+          }
+
+          @Override
+          public String message(String text, List<StackTraceElement> callers, ClassLoader loader) {
+            return text;
+          }
+
+          @Override
+          public FilteredException exception(ExceptionCopy thrown, ClassLoader loader) {
+            return new FilteredException("", "", "");
+          }
+
+          @Override
+          public String threadName(String name) {
+            return name;
+          }
+        };
+    List<String> calls = new CopyOnWriteArrayList<>();
+    ExitReporter.Reports reports =
+        new ExitReporter.Reports() {
+          @Override
+          public void pollLogs() {
+            try {
+              calls.add(hurried.await(1, TimeUnit.MINUTES) ? "warning" : "timeout");
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          }
+
+          @Override
+          public void sendQueued() {
+            calls.add("send");
+          }
+
+          @Override
+          public void add(EvidenceReport report) {
+            calls.add("exit");
+          }
+        };
+    isNode = true;
+
+    new ExitReporter(this, filter, reports, true)
+        .start(new ProcessEnd(System.nanoTime(), ExitReason.EXIT, 1, List.of(), null));
+
+    assertThat(ended.await(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(calls).containsExactly("send", "warning", "exit", "send");
   }
 
   @Test
@@ -109,7 +172,7 @@ final class ExitReporterTest implements ExitHost {
 
   @Override
   public boolean isNode() {
-    return false;
+    return isNode;
   }
 
   @Override
@@ -117,6 +180,6 @@ final class ExitReporterTest implements ExitHost {
     if (isUnreachable) {
       throw new IOException("Connection refused");
     }
-    return Optional.of(sent::complete);
+    return isNode ? Optional.empty() : Optional.of(sent::complete);
   }
 }

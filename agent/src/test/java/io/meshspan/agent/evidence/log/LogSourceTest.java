@@ -126,6 +126,19 @@ class LogSourceTest {
   }
 
   @Test
+  void anExitReportsAWarningAlthoughAFloodHasUsedUpTheRate() {
+    for (int code = 10; code < 32; code++) {
+      logger.severe("Failed: ORA-000" + code);
+    }
+    assertThat(poll(1)).hasSize(20);
+    logger.warning("No space left on device");
+    List<LogReport> reports = new ArrayList<>();
+    source.pollAtExit(now + 1, report -> reports.add((LogReport) report));
+
+    assertThat(reports).map(it -> it.key().level().name()).contains("WARN");
+  }
+
+  @Test
   void statementsAndRootCausesHaveTheirOwnIdsButTextsDoNot() {
     for (Exception cause : List.of(new IOException("a"), new IOException("b"), new Exception())) {
       logger.log(Level.WARNING, "Failed " + cause, new RuntimeException(cause));
