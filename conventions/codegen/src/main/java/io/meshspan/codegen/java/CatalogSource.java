@@ -173,15 +173,11 @@ final class CatalogSource {
 
   /**
    * Slow spans are left out, since tail sampling has its own rule for them. So are spans that no
-   * family declares, and those of a built-in {@code unique}: most senders do not opt in to it.
+   * family declares.
    */
   static Stream<String> tailRules(Registry registry, Stream<FindingDefinition> findings) {
-    List<String> own = registry.ownFamilies().stream().map(FamilyDefinition::id).toList();
     return findings
-        .flatMap(
-            finding ->
-                finding.evidence().stream()
-                    .filter(each -> own.contains(finding.family()) || !each.containsKey("unique")))
+        .flatMap(finding -> finding.evidence().stream())
         .filter(each -> !each.containsKey("slow"))
         .flatMap(
             each ->
@@ -204,6 +200,12 @@ final class CatalogSource {
   /** Returns "" for a condition that tail sampling cannot test, so that it keeps all such spans. */
   private static String condition(SpanDefinition span, Map<String, Object> evidence) {
     String attribute = evidence.getOrDefault("attribute", "").toString();
+    if (evidence.get("unique") instanceof String compared
+        && span.has(compared)
+        && !isOfEvent(span, compared)
+        && !evidence.containsKey("members")) {
+      return "[" + compared + "]"; // most senders of a frequent span do not opt in
+    }
     if (evidence.containsKey("of")
         || InvariantType.of(evidence).isPresent() // a span without a value ends the last one
         || (evidence.containsKey("event") && isOfEvent(span, attribute))

@@ -19,9 +19,13 @@ import java.util.regex.Pattern;
 record KeepRule(String pattern, boolean isExact, Optional<Value> attribute) {
   private static final Pattern FORM =
       Pattern.compile(
-          "([^\\[\\]*=]+)(\\*?)" + "(?:\\[([^\\[\\]=]+)(?:=([^\\[\\]]*)|>(-?\\d+(?:\\.\\d+)?))])?");
+          "([^\\[\\]*=]+)(\\*?)"
+              + "(?:\\[([^\\[\\]=>]+)(?:=([^\\[\\]]*)|>(-?\\d+(?:\\.\\d+)?))?])?");
 
-  /** An attribute value of any type, as a string; or a lower bound for a number. */
+  /**
+   * An attribute value of any type, as a string; a lower bound for a number; or, if the text is
+   * null, any value.
+   */
   record Value(String key, String text, OptionalDouble above) {
     Value(String key, String text) {
       this(key, text, OptionalDouble.empty());
@@ -30,13 +34,14 @@ record KeepRule(String pattern, boolean isExact, Optional<Value> attribute) {
     boolean accepts(Object value) {
       return above.isPresent()
           ? value instanceof Number number && number.doubleValue() > above.getAsDouble()
-          : value.toString().equals(text);
+          : text == null || value.toString().equals(text);
     }
   }
 
   /**
    * Parses a rule: {@code raft.leader_election}, {@code contract.*}, {@code
-   * dao.quorum_check[dao.quorum.reached=false]}, {@code ebpf.buffer_read[ebpf.events.lost>0]}.
+   * dao.quorum_check[dao.quorum.reached=false]}, {@code ebpf.buffer_read[ebpf.events.lost>0]},
+   * {@code raft.commit[raft.state.hash]}.
    *
    * @throws IllegalArgumentException if it is invalid
    */

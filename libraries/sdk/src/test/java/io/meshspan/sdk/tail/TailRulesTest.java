@@ -3,7 +3,14 @@ package io.meshspan.sdk.tail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.meshspan.sdk.settings.Settings;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.sdk.testing.trace.TestSpanData;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.data.StatusData;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +34,32 @@ final class TailRulesTest {
   }
 
   @Test
+  void theDefaultKeepsTheSpansThatInvariantsCompareButNotThoseWithoutTheValue() {
+    List<KeepRule> rules = TailRules.parse(Settings.TAIL_KEEP.otherwise(), 0).rules();
+    Map.of(
+            "raft.commit", "raft.state.hash",
+            "contract.call", "contract.result.hash",
+            "fl.local_training", "fl.global_model.hash",
+            "ledger.block_create", "ledger.block.hash",
+            "crdt.status", "crdt.state.hash")
+        .forEach(
+            (name, key) -> assertThat(rules).as(name).anyMatch(it -> it.matches(span(name, key))));
+    assertThat(rules).noneMatch(it -> it.matches(span("raft.commit", "raft.group.id")));
+  }
+
+  private static SpanData span(String name, String key) {
+    return TestSpanData.builder()
+        .setName(name)
+        .setKind(SpanKind.INTERNAL)
+        .setStatus(StatusData.unset())
+        .setStartEpochNanos(1)
+        .setEndEpochNanos(2)
+        .setHasEnded(true)
+        .setAttributes(Attributes.builder().put(key, "a1").build())
+        .build();
+  }
+
+  @Test
   void aBoundKeepsOnlyGreaterNumbers() {
     KeepRule.Value value = KeepRule.parse("ebpf.*[ebpf.events.lost>0]").attribute().orElseThrow();
 
@@ -36,8 +69,7 @@ final class TailRulesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"a*b", "[x=1]", "raft.commit[term]", "raft.commit[a=1", "a=1", "*", "a[b>c]"})
+  @ValueSource(strings = {"a*b", "[x=1]", "raft.commit[]", "raft.commit[a=1", "a=1", "*", "a[b>c]"})
   void errorsNameTheInvalidPart(String text) {
     assertThatThrownBy(() -> TailRules.parse("errors," + text, 0))
         .hasMessageStartingWith("\"" + text + "\" is invalid; use errors, slow,");
