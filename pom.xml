@@ -375,6 +375,8 @@
               <MESHSPAN_SLOW_SPAN_THRESHOLD>0</MESHSPAN_SLOW_SPAN_THRESHOLD>
               <!-- A backend's default data directory is not in the user's home. -->
               <XDG_DATA_HOME>${project.build.directory}/data-home</XDG_DATA_HOME>
+              <!-- The start and the stop would be two more spans. -->
+              <MESHSPAN_NODE_LIFECYCLE>off</MESHSPAN_NODE_LIFECYCLE>
             </environmentVariables>
           </configuration>
         </plugin>

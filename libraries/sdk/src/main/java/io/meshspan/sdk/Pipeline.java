@@ -277,8 +277,8 @@ final class Pipeline {
     if (!(queues instanceof BatchExport)) {
       return queues;
     }
-    afterSampling = queues;
     process = new ProcessSpans(queues, exported.get(), settings);
+    afterSampling = process;
     SpanProcessor first =
         TailSampling.isWanted(settings)
             ? TailSampling.before(process, settings, delivery::notKept)

@@ -14,19 +14,22 @@ import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Records the spans about the process itself: {@code mesh.node_start} with the SDK's start, {@code
- * mesh.node_pause} after each pause, and {@code mesh.node_stop} with the shutdown. They pass no
- * sampler: each is rare, and without the last one a deployment looks like a crash.
+ * Records the spans about the process itself: {@code mesh.node_start} with the SDK's start or first
+ * span, {@code mesh.node_pause} after each pause, and {@code mesh.node_stop} with the shutdown.
+ * They pass no sampler: each is rare, and without the last one a deployment looks like a crash.
  */
 final class ProcessSpans implements SpanProcessor {
   private final SpanProcessor next;
   private final SpanProcessor destination;
   private final Resource resource;
+  private final boolean isAuto;
   private volatile boolean hasLifecycle;
+  private final AtomicBoolean isStarted = new AtomicBoolean();
   private final Optional<PauseDetector> pauses;
   private final AtomicBoolean isStopped = new AtomicBoolean();
   private Tracer tracer;
@@ -41,7 +44,8 @@ final class ProcessSpans implements SpanProcessor {
     this.destination = destination;
     this.next = next;
     this.resource = resource;
-    hasLifecycle = Settings.NODE_LIFECYCLE.of(settings).equals("on");
+    isAuto = Settings.NODE_LIFECYCLE.of(settings).equals("auto");
+    hasLifecycle = !Settings.NODE_LIFECYCLE.of(settings).equals("off");
     Duration threshold = Settings.PAUSE_THRESHOLD.of(settings);
     pauses =
         threshold.isZero()
@@ -50,8 +54,29 @@ final class ProcessSpans implements SpanProcessor {
   }
 
   void start() {
-    recordLifecycle("mesh.node_start");
+    if (!isAuto) { // a span would fix the context storage before the application has wrapped it
+      recordStart();
+    }
     pauses.ifPresent(PauseDetector::start);
+  }
+
+  private void recordStart() {
+    if (!isStarted.get() && isStarted.compareAndSet(false, true)) {
+      recordLifecycle("mesh.node_start");
+    }
+  }
+
+  /** A hook cannot see the code of {@code System.exit}, and a failure must not look graceful. */
+  private static boolean isExitWithoutSignal() {
+    try {
+      var stacks = Thread.getAllStackTraces();
+      return stacks.keySet().stream().noneMatch(it -> it.getName().matches("SIG[A-Z]+ handler"))
+          && stacks.values().stream()
+              .flatMap(Arrays::stream)
+              .anyMatch(it -> it.toString().contains("java.lang.Runtime.exit("));
+    } catch (SecurityException e) {
+      return false;
+    }
   }
 
   void omitStop() {
@@ -70,6 +95,7 @@ final class ProcessSpans implements SpanProcessor {
   }
 
   private synchronized SpanBuilder spanBuilder(String name) {
+    recordStart();
     if (tracer == null) {
       // The application's provider starts no spans once its shutdown has begun.
       tracer =
@@ -97,6 +123,7 @@ final class ProcessSpans implements SpanProcessor {
 
   @Override
   public void onEnd(ReadableSpan span) {
+    recordStart();
     next.onEnd(span);
   }
 
@@ -114,7 +141,9 @@ final class ProcessSpans implements SpanProcessor {
   public CompletableResultCode shutdown() {
     if (isStopped.compareAndSet(false, true)) {
       pauses.ifPresent(PauseDetector::close);
-      recordLifecycle("mesh.node_stop");
+      if (isStarted.getAndSet(true) && !(isAuto && isExitWithoutSignal())) {
+        recordLifecycle("mesh.node_stop");
+      }
     }
     return next.shutdown();
   }

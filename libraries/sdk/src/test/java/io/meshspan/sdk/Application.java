@@ -19,6 +19,8 @@ final class Application {
   enum End {
     /** Main returns without closing the SDK. */
     RETURNS,
+    /** It calls {@code System.exit} with an error code. */
+    FAILS,
     /** It waits for a signal. */
     WAITS,
     /** A shutdown hook of its own records spans after Meshspan's has closed the SDK. */
@@ -34,7 +36,9 @@ final class Application {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> traceLate(sdk)));
     }
     System.out.println("said");
-    if (End.valueOf(arguments[0]) == End.WAITS) {
+    if (End.valueOf(arguments[0]) == End.FAILS) {
+      System.exit(1);
+    } else if (End.valueOf(arguments[0]) == End.WAITS) {
       new CountDownLatch(1).await();
     }
   }

@@ -214,7 +214,10 @@ final class ConfigurationFileTest {
         .extracting(Configuration.Value::setting)
         .isEqualTo("OTEL_CONFIG_FILE");
     assertThat(found.doubts())
-        .filteredOn(doubt -> !doubt.startsWith("MESHSPAN_PAUSE_THRESHOLD")) // the build sets it
+        .filteredOn(
+            doubt ->
+                !doubt.matches(
+                    "MESHSPAN_(PAUSE_THRESHOLD|NODE_LIFECYCLE).*")) // the build sets them
         .containsExactly(
             "OTEL_TRACES_SAMPLER is ignored unless the file in OTEL_CONFIG_FILE refers to it.");
   }

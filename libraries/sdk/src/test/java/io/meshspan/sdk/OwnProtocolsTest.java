@@ -76,7 +76,7 @@ final class OwnProtocolsTest {
           .untilAsserted(() -> assertThat(logs.resolve(log)).content().contains(stopped + " is"));
     }
 
-    third.destroy();
+    third.destroyForcibly();
 
     awaitFindingOf("gossip.md", stopped);
   }

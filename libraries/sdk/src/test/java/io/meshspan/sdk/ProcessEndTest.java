@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what processes send and log when they end. */
 @Tag("process")
@@ -79,6 +81,21 @@ final class ProcessEndTest {
     assertThat(backend.spansReceived()).isEqualTo(Application.SPANS);
   }
 
+  @ParameterizedTest
+  @CsvSource({"RETURNS, true", "WAITS, true", "FAILS, false"})
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signal to end a process with.")
+  void byDefaultOnlyAGracefulEndIsAnnounced(Application.End end, boolean isGraceful)
+      throws Exception {
+    Process process = start(end, "MESHSPAN_NODE_LIFECYCLE", ""); // the build turns it off
+    Application.awaitSaid(process);
+    if (end == Application.End.WAITS) {
+      process.destroy();
+    }
+
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(backend.spansReceived()).isEqualTo(Application.SPANS + (isGraceful ? 2 : 1));
+  }
+
   @Test
   void environmentVariablesOverrideTheCode() throws Exception {
     run(
@@ -105,7 +122,7 @@ final class ProcessEndTest {
 
   @Test
   void unsampledSpansAreNotSent() throws Exception {
-    assertThat(run("OTEL_TRACES_SAMPLER", "always_off")).isEmpty();
+    assertThat(run("OTEL_TRACES_SAMPLER", "always_off", "MESHSPAN_NODE_LIFECYCLE", "")).isEmpty();
 
     assertThat(backend.spansReceived()).isZero();
   }

@@ -2,6 +2,7 @@ package io.meshspan.mesh.node;
 
 import io.meshspan.sdk.MeshspanSdk;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -20,6 +21,7 @@ final class SdkTracing {
             .serviceName(options.self().toString())
             .nodeId(options.self().toString())
             .endpoint(options.otlp())
+            .settings(Map.of("meshspan.node.lifecycle", "off")) // the node records its own
             .clockOffset(clockOffset)
             .shutdownLimit(SHUTDOWN_LIMIT)
             .atExit(MeshspanSdk.AtExit.NOTHING)

@@ -43,11 +43,11 @@ public final class Settings {
           .describedAs("ID of this node in its cluster (`mesh.node.id`)")
           .describeDefault("set in code");
   public static final Setting<String> NODE_LIFECYCLE =
-      Setting.of("meshspan.node.lifecycle", SettingFormat.oneOf("on", "off"))
+      Setting.of("meshspan.node.lifecycle", SettingFormat.oneOf("auto", "on", "off"))
           .describedAs(
-              "records start and shutdown, so the diagnosis can tell a restart from a crash; on by"
-                  + " default with the Java agent")
-          .withDefault("off");
+              "records start and shutdown, so the diagnosis can tell a restart from a crash; `auto`"
+                  + " waits for the first span, and omits `System.exit`; `on` with the Java agent")
+          .withDefault("auto");
   public static final Setting<Duration> PAUSE_THRESHOLD =
       Setting.of("meshspan.pause.threshold", SettingFormat.durationOrZero("off"))
           .describedAs("shortest pause of the JVM that is recorded")

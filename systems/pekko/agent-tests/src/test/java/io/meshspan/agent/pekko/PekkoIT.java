@@ -93,7 +93,7 @@ final class PekkoIT {
         .flatExtracting(ReceivedSpan::events)
         .extracting(event -> event.attributes().get("mesh.peer.id"))
         .containsOnly("shop@127.0.0.1:" + peerPort);
-    assertThat(testBed.spans("mesh.node_stop")).hasSize(tracing != Tracing.LIBRARY ? 1 : 0);
+    assertThat(testBed.spans("mesh.node_stop")).hasSize(1);
     assertThat(traced.log()).doesNotContain("Tracing of Pekko failed");
     assertThat(store(seedPort).resolve("cart"))
         .isNotEmptyFile()
