@@ -57,6 +57,10 @@ final class DirectSettings {
 
   /** False if only the SDK knows whether and how to send, as with gRPC, a proxy or redaction. */
   boolean isSupported() {
+    if (isStrict()
+        && (get("meshspan.redaction.key") + get("meshspan.redaction.key.file")).isEmpty()) {
+      return false; // the SDK rejects it
+    }
     for (Map.Entry<String, String> each : values.entrySet()) {
       if (!each.getValue().isEmpty()
           && !(isStrict() && OF_STRICT_PRIVACY.contains(each.getKey()))

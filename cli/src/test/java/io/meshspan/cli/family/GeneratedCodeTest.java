@@ -105,7 +105,13 @@ final class GeneratedCodeTest {
         .hasSize(2)
         .doesNotContainNull()
         .doesNotContain("user-1");
-    assertThat(run(Map.of("meshspan.privacy", "strict")))
+    assertThat(
+            run(
+                Map.of(
+                    "meshspan.privacy",
+                    "strict",
+                    "meshspan.redaction.key",
+                    "a secret of the whole mesh")))
         .hasSize(2)
         .allSatisfy(
             span -> {

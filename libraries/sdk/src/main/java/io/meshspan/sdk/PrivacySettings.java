@@ -23,7 +23,6 @@ final class PrivacySettings {
   static Map<String, String> onlySpans(ConfigProperties settings, SettingsReport report) {
     Map<String, String> off = new HashMap<>();
     if (settings.getString(Settings.PRIVACY.property(), "").equals("strict")) {
-      warnOfMissingKey(settings, report);
       for (String property : OTHER_SIGNALS) {
         off.put(property, "none");
         if (!settings.getString(property, "none").equals("none")) {
@@ -44,18 +43,6 @@ final class PrivacySettings {
     report.remark(
         Level.INFO,
         Settings.PRIVACY + "=strict sends only spans, whatever the configuration file says.");
-  }
-
-  private static void warnOfMissingKey(ConfigProperties settings, SettingsReport report) {
-    if (!Settings.REDACTION_KEY.isGiven(settings)
-        && !Settings.REDACTION_KEY_FILE.isGiven(settings)) {
-      report.warn(
-          String.format(
-              "%s=strict has no key, so each process hashes a topic, group or table differently,"
-                  + " and alerts about them can be wrong or missing. Set %s to the same secret on"
-                  + " all nodes.",
-              Settings.PRIVACY, Settings.REDACTION_KEY_FILE));
-    }
   }
 
   /**

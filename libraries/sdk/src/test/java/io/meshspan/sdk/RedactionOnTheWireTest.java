@@ -126,6 +126,7 @@ final class RedactionOnTheWireTest {
     "meshspan.redaction, blur",
     "meshspan.privacy, strcit",
     "meshspan.privacy, true",
+    "meshspan.privacy, strict", // without a key
     "meshspan.privcy, strict",
     "meshspan.privacy.mode, strict",
     "otel.privacy, strict",

@@ -48,6 +48,7 @@ final class StrictPrivacyOnTheWireTest {
   void beStrict() throws IOException {
     server = new RawReceiver();
     properties.set("meshspan.privacy", "Strict");
+    properties.set("meshspan.redaction.key", "a secret of the whole mesh");
   }
 
   private MeshspanSdk start() {

@@ -150,6 +150,7 @@ public abstract class ClusterStateContract {
             member
                 .agent(Agents.newest())
                 .environment("MESHSPAN_PRIVACY", "strict")
+                .environment("MESHSPAN_REDACTION_KEY", "a secret of the whole mesh")
                 .environment("MESHSPAN_NODE_ID", "node-" + ports.get(i))
                 .environment("OTEL_BSP_SCHEDULE_DELAY", "1000")
                 .environment("OTEL_METRICS_EXPORTER", "none")

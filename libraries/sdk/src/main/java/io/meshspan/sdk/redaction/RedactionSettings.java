@@ -36,6 +36,13 @@ final class RedactionSettings {
               "%s=strict hashes names, which %s=%s forbids; remove one of them",
               Settings.PRIVACY, Settings.REDACTION, Settings.REDACTION.of(settings)));
     }
+    if (!Settings.REDACTION_KEY.isGiven(settings)
+        && !Settings.REDACTION_KEY_FILE.isGiven(settings)) {
+      throw new ConfigurationException(
+          String.format(
+              "%s=strict needs a key, so that all nodes hash a name alike; set %s or %s",
+              Settings.PRIVACY, Settings.REDACTION_KEY_FILE, Settings.REDACTION_KEY));
+    }
     KeyedHash hash = hash(settings);
     return new Redactor(
         keys(settings), maxLength(settings), hash, Optional.of(new StrictFilter(hash)));
