@@ -31,6 +31,7 @@ public final class AgentPipeline implements AutoConfigurationCustomizerProvider,
     // The application has no code that could announce its stop, so that would look like a crash.
     sdk.addPropertiesSupplier(() -> Map.of(Settings.NODE_LIFECYCLE.property(), "on"))
         .addPropertiesCustomizer(AgentPipeline::withoutThreadDetails)
+        .addLogRecordProcessorCustomizer(MaskedLogs::before)
         .addSpanProcessorCustomizer(
             (next, settings) -> {
               exportSettings = settings;
@@ -47,7 +48,13 @@ public final class AgentPipeline implements AutoConfigurationCustomizerProvider,
 
   /** Keeps redaction and filters if a configuration file has replaced the pipeline. Idempotent. */
   static void addToFile(OpenTelemetrySdk sdk) {
-    PIPELINE.addToFile(sdk, new JsonRpcUrls()).ifPresent(settings -> exportSettings = settings);
+    PIPELINE
+        .addToFile(sdk, new JsonRpcUrls())
+        .ifPresent(
+            settings -> {
+              exportSettings = settings;
+              MaskedLogs.addTo(sdk.getSdkLoggerProvider(), settings);
+            });
   }
 
   @Override

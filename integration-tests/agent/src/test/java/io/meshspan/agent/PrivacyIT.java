@@ -9,6 +9,8 @@ import io.meshspan.agent.fixture.ApplicationProcess;
 import io.meshspan.agent.fixture.TestBed;
 import io.meshspan.examples.Clinic;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Searches what both agent jars send for a planted name and address. The agent's own filter is off,
@@ -40,6 +45,7 @@ final class PrivacyIT {
         .environment("OTEL_EXPORTER_OTLP_ENDPOINT", wire.url())
         .environment("OTEL_RESOURCE_ATTRIBUTES", "owner=" + PATIENT)
         .environment("MESHSPAN_EVIDENCE_TEXT", "whole")
+        .environment("MESHSPAN_REDACTION_KEY", "a secret of the whole mesh")
         .jvmOptions("-Dquota.quillfeather=10");
   }
 
@@ -82,6 +88,35 @@ final class PrivacyIT {
         .doesNotContain(ADDRESS, "No bed", "/home/", "/v1/logs", "/v1/metrics");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theExtensionMasksSecretsInLogRecords(boolean hasFile, @TempDir Path folder)
+      throws Exception {
+    Application clinic =
+        testBed
+            .application(Clinic.class)
+            .agent(hasFile ? Agents.newest() : Agents.tested().get(0), "java-util-logging")
+            .environment("OTEL_EXPORTER_OTLP_ENDPOINT", wire.url())
+            .environment("OTEL_LOGS_EXPORTER", "otlp");
+    if (hasFile) {
+      String yaml =
+          """
+          file_format: "1.0"
+          tracer_provider: {processors: [{batch: {exporter: {otlp_http: {endpoint: "%1$s/v1/traces"}}}}]}
+          logger_provider: {processors: [{batch: {exporter: {otlp_http: {endpoint: "%1$s/v1/logs"}}}}]}
+          """;
+      Path file = Files.writeString(folder.resolve("otel.yaml"), yaml.formatted(wire.url()));
+      clinic = clinic.environment("OTEL_CONFIG_FILE", file.toString());
+    }
+
+    clinic.start("fail", "quillfeather@example.com pwd=hunter2").awaitExit();
+
+    // The logger has the same name, and its name is sent as it is.
+    assertThat(wire.text())
+        .contains("/v1/logs", "No bed for ", "from /10.11.12.13:51234", "Chart.java:7")
+        .doesNotContain("for quillfeather", "/home/quillfeather", "hunter2 ");
+  }
+
   /** An exit has a time limit, which a busy machine can exceed. */
   private void failUntilReported(Application clinic) {
     await()
@@ -98,10 +133,15 @@ final class PrivacyIT {
   }
 
   @Test
-  void aMistypedValueSendsNothingAndStandardPrivacySendsThem() throws Exception {
+  void aMistypedValueOrAMissingKeySendsNothingAndStandardPrivacySendsThem() throws Exception {
     ApplicationProcess mistyped =
         clinic("mistyped").standalone("meshspan.privacy=strcit").start("fail", PATIENT);
     mistyped.awaitExit();
+    clinic("keyless")
+        .standalone("meshspan.privacy=strict")
+        .environment("MESHSPAN_REDACTION_KEY", "")
+        .start("fail", PATIENT)
+        .awaitExit();
     assertThat(wire.text()).isEmpty();
 
     failUntilReported(clinic("standard").standalone(""));

@@ -1,10 +1,10 @@
 package io.meshspan.spring;
 
+import io.meshspan.log.text.Secrets;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Replaces the credentials and signatures of URLs by {@code REDACTED}, as OpenTelemetry's
@@ -18,29 +18,9 @@ final class UrlRedactor {
   private static final String CREDENTIALS = REDACTED + ":" + REDACTED;
   private static final String ORACLE = "jdbc:oracle:";
 
-  /** Secret parameters, in lower case and without separators. */
-  private static final Set<String> NAMES =
-      Set.of("sig", "key", "code", "auth", "authorization", "jwt", "pass", "pwd", "googleaccessid");
-
-  /** Secret parameters with any prefix, such as {@code X-Amz-} or {@code client_}. */
-  private static final List<String> SUFFIXES =
-      List.of(
-          "signature",
-          "credential",
-          "credentials",
-          "token",
-          "secret",
-          "password",
-          "passwd",
-          "assertion",
-          "sessionid",
-          "apikey",
-          "accesskey",
-          "accesskeyid",
-          "accountkey",
-          "privatekey",
-          "secretkey",
-          "subscriptionkey");
+  /** Secret parameters, in lower case and without separators. Most may have any prefix. */
+  private static final Pattern SECRET =
+      Pattern.compile("^(?:sig|key|code|auth|pass|googleaccessid)$|" + Secrets.NAME + "$");
 
   /** How often a URL in the parameter of another one is decoded. */
   private static final int MAX_NESTING = 2;
@@ -170,8 +150,7 @@ final class UrlRedactor {
         letters.append(c);
       }
     }
-    String plain = letters.toString();
-    return NAMES.contains(plain) || SUFFIXES.stream().anyMatch(plain::endsWith);
+    return SECRET.matcher(letters).find();
   }
 
   private boolean hasEncodedSecret(String value) {

@@ -1,5 +1,6 @@
 package io.meshspan.agent.evidence.text;
 
+import io.meshspan.log.text.Secrets;
 import java.util.BitSet;
 import java.util.regex.Pattern;
 
@@ -15,8 +16,7 @@ final class Excerpt {
       Pattern.compile("\\b(?:[a-z]\\w*+\\.){1,12}(?=[A-Z][A-Za-z$]+(?:Exception|Error)\\b)");
   private static final Pattern RUN = Pattern.compile("…[…\\s,:;=/.@#_-]*…");
   private static final Pattern SECRET_LABEL =
-      Pattern.compile(
-          "(?i)(?:pass(?:word|wd|phrase)|secret|token|key|pin|user)(?: is)?[\\s=:'\"\\[(-]{1,4}$");
+      Pattern.compile("(?i)(?:key|pin|user|" + Secrets.NAME + ")(?: is)?[\\s=:'\"\\[(-]{1,4}$");
 
   final String source;
   final BitSet kept = new BitSet();

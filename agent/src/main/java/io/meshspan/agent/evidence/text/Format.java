@@ -1,5 +1,6 @@
 package io.meshspan.agent.evidence.text;
 
+import io.meshspan.log.text.Secrets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,7 +25,7 @@ record Format(List<String> pieces, int words, boolean isValue) {
       """);
   private static final Pattern ASSIGNED_SECRET =
       Pattern.compile(
-          "(?i)((?:password|passwd|pwd|secret|token|key)(?: ?= ?|: (?=\\S+$)| (?=['\"])))['\"]?\\w[^,;]*");
+          "(?i)((?:key|" + Secrets.NAME + ")(?: ?= ?|: (?=\\S+$)| (?=['\"])))['\"]?\\w[^,;]*");
   private static final Pattern WORD = Pattern.compile("\\p{L}\\S*");
 
   /** A fragment, a sentence, or a complaint. */

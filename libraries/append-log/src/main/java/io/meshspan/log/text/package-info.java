@@ -1,2 +1,2 @@
-/** Encodings of users' text files and terminals. Knows no format above characters. */
+/** Text that the libraries and the server share: encodings of files and terminals, and masking. */
 package io.meshspan.log.text;

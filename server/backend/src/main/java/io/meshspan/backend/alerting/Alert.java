@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Severity;
+import io.meshspan.log.text.Secrets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -25,7 +26,7 @@ record Alert(Map<String, String> labels, String fingerprint, Finding finding) {
     labels.put("alertname", NAME);
     labels.put("incident", Long.toString(finding.incident()));
     labels.put("kind", report.kind());
-    labels.put("subjects", String.join(",", report.subjectTexts()));
+    labels.put("subjects", Secrets.mask(String.join(",", report.subjectTexts())));
     labels.put("confidence", report.confidence().text());
     labels.put("mesh", report.mesh().name());
     labels.put("severity", severity.label());

@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentFields;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.store.node.MeshId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the texts and links of alerts.
+ * Formats the texts and links of alerts, with secrets masked.
  *
  * @param page the URL of the page, without a trailing slash
  */
@@ -42,7 +43,7 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
-            .put("summary", InertText.plain(isRoot ? fields.rootCause() : report.sentence()))
+            .put("summary", plain(isRoot ? fields.rootCause() : report.sentence()))
             .put("description", kinds.checkOf(report))
             .put("title", titleOf(report))
             .put("kind", report.kind())
@@ -56,25 +57,27 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
     }
     report.traceIds().stream().limit(1).forEach(id -> json.put("trace", page + "/trace/" + id));
     json.put("severity", notification.severity().label())
-        .put("incident_title", InertText.plain(fields.title()))
-        .put("root_cause", InertText.plain(fields.rootCause()));
-    putIfKnown(json, "impact", InertText.plain(fields.impact()));
-    putIfKnown(json, "next_step", InertText.plain(fields.nextStep()));
-    putIfKnown(json, "command", InertText.plain(fields.command()));
+        .put("incident_title", plain(fields.title()))
+        .put("root_cause", plain(fields.rootCause()));
+    putIfKnown(json, "impact", plain(fields.impact()));
+    putIfKnown(json, "next_step", plain(fields.nextStep()));
+    putIfKnown(json, "command", plain(fields.command()));
     putIfKnown(json, "runbook_url", fields.runbook());
     putIfKnown(
         json,
         "changes",
-        changesOf(fields).stream().map(InertText::plain).collect(Collectors.joining("\n")));
+        changesOf(fields).stream().map(AlertText::plain).collect(Collectors.joining("\n")));
     json.put("changes_url", page + "/changes?incident=" + finding.incident());
     explanations
         .suggestionFor(fields.incident())
-        .ifPresent(it -> json.put("suggestion", InertText.plain(it)));
+        .ifPresent(it -> json.put("suggestion", plain(it)));
     putIfKnown(
-        json,
-        "details",
-        InertText.plain(details(finding, EnumSet.of(Note.Type.CHECK, Note.Type.CAUSE))));
+        json, "details", plain(details(finding, EnumSet.of(Note.Type.CHECK, Note.Type.CAUSE))));
     return json;
+  }
+
+  private static String plain(String text) {
+    return InertText.plain(Secrets.mask(text));
   }
 
   /** A consequence may have ended in another way than its incident. */
@@ -141,7 +144,7 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
     }
     String mesh = report.mesh().equals(MeshId.DEFAULT) ? "" : ", in " + report.mesh().name();
     List<String> lines = new ArrayList<>();
-    lines.add("[" + state + "] " + InertText.chat(fields.rootCause() + caveat));
+    lines.add("[" + state + "] " + InertText.chat(Secrets.mask(fields.rootCause()) + caveat));
     addIfKnown(
         lines,
         notification.severity() + " ",
@@ -170,7 +173,7 @@ record AlertText(FindingKinds kinds, String page, Explanations explanations) {
 
   private static void addIfKnown(List<String> lines, String label, String text) {
     if (!text.isEmpty()) {
-      lines.add(label + InertText.chat(text));
+      lines.add(label + InertText.chat(Secrets.mask(text)));
     }
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.meshspan.diagnosis.finding.Note;
 import io.meshspan.diagnosis.incident.IncidentFields;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.ChangeReport;
 import java.time.ZoneOffset;
@@ -39,7 +40,9 @@ public record Changes(
       say that. Do not guess: if no line bears on the problem, answer "Root cause: unknown".
       """;
 
-  /** What a language model gets. Like an alert, it lacks the texts of OTLP log records. */
+  /**
+   * What a language model gets. Like an alert, it lacks secrets and the texts of OTLP log records.
+   */
   @JsonProperty
   public String prompt() {
     String alert =
@@ -47,11 +50,15 @@ public record Changes(
             .map(
                 it ->
                     Stream.of(it.title() + ".", it.rootCause(), it.impact())
-                            .map(each -> CodeNames.line(Note.withoutLogText(each), 600))
+                            .map(
+                                each ->
+                                    CodeNames.line(Secrets.mask(Note.withoutLogText(each)), 600))
                             .collect(Collectors.joining(" ", "Alert: ", ""))
                             .strip()
                         + "\n\n")
             .orElse("");
-    return TASK + alert + report.withoutLogTexts().text(ZoneOffset.UTC) + FORM;
+    // Line by line, so that a truncated statement does not extend into the next change.
+    Stream<String> lines = report.withoutLogTexts().text(ZoneOffset.UTC).lines();
+    return lines.map(Secrets::mask).collect(Collectors.joining("\n", TASK + alert, "\n" + FORM));
   }
 }

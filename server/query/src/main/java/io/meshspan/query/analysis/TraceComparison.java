@@ -1,6 +1,7 @@
 package io.meshspan.query.analysis;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.model.Json;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.requests.OperationNames;
@@ -25,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -112,12 +112,7 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
       SpanKind kind,
       @Json.OmitUnknown String database,
       @Json.OmitUnknown String statement) {
-    private static final Set<String> STATEMENT_KEYS = Set.of("db.query.text", "db.statement");
     private static final int MAX_STATEMENT = 1_000;
-
-    /** Strings, numbers and IDs. */
-    private static final Pattern LITERAL =
-        Pattern.compile("'[^']*'?|\\b(\\d|\\p{XDigit}{8})[\\w.-]*");
 
     /** Lists of values, whose length differs from call to call. */
     private static final Pattern LIST = Pattern.compile("\\?, ?[?, $]*\\?");
@@ -130,14 +125,11 @@ public record TraceComparison(Header first, Header second, List<Row> rows, boole
               .orElse("");
       String text =
           span.attributes().stream()
-              .filter(attribute -> STATEMENT_KEYS.contains(attribute.key()))
+              .filter(attribute -> Secrets.isStatement(attribute.key()))
               .findFirst()
               .map(attribute -> attribute.value().text())
               .orElse("");
-      text =
-          LITERAL
-              .matcher(text.substring(0, Math.min(text.length(), MAX_STATEMENT)))
-              .replaceAll("?");
+      text = Secrets.withoutLiterals(text.substring(0, Math.min(text.length(), MAX_STATEMENT)));
       return new Operation(
           names.of(span), span.kind(), database, LIST.matcher(text).replaceAll("?"));
     }

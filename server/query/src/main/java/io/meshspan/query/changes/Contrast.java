@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.log.text.Secrets;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.requests.SpanOutcome;
@@ -37,7 +38,6 @@ final class Contrast {
   private static final double MIN_ALLOCATED = 10e6;
 
   private static final Pattern URL = Pattern.compile("url\\.(full|path)|http\\.(url|target)");
-  private static final Pattern QUERY = Pattern.compile("db\\.(query\\.text|statement)");
 
   /** A report goes into alerts and prompts, so it names these attributes without their values. */
   private static final Pattern PERSONAL =
@@ -95,13 +95,14 @@ final class Contrast {
   /** A URL without its server, query and IDs; a statement without its literals. */
   private static AttributeValue comparable(Attribute attribute) {
     boolean isUrl = URL.matcher(attribute.key()).matches();
-    if (!isUrl && !QUERY.matcher(attribute.key()).matches()) {
+    if (!isUrl && !Secrets.isStatement(attribute.key())) {
       return attribute.value();
     }
     String text = attribute.value().text();
     return new AttributeValue.StringValue(
-        Words.masked(
-            isUrl ? text.replaceAll("^\\w+://[^/]*|\\?.*", "") : text.replaceAll("'[^']*'?", "?")));
+        isUrl
+            ? Words.masked(text.replaceAll("^\\w+://[^/]*|\\?.*", ""))
+            : Secrets.withoutLiterals(text));
   }
 
   private static Optional<String> difference(

@@ -53,7 +53,7 @@ final class MetricsTool {
       answer.line(
           "- %s: %s",
           series.labels().stream()
-              .map(label -> label.key() + "=" + answer.value(label.value().text()))
+              .map(label -> label.key() + "=" + answer.value(ToolResult.masked(label)))
               .collect(Collectors.joining(" ")),
           series.samples().stream()
               .filter(each -> !isQuantile || !keepsZero || each.value() != 0)

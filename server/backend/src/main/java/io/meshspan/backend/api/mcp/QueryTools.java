@@ -2,6 +2,7 @@ package io.meshspan.backend.api.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.protocols.Completion;
 import io.meshspan.query.protocols.NodeNames;
@@ -132,12 +133,21 @@ final class QueryTools {
   private static void values(ToolRequest call, ToolResult answer) {
     List<String> found =
         Completion.values(MeshArgument.queries(call), call.range(), call.required("name"));
-    list(found.stream().map(answer::value).toList(), answer);
+    list(
+        found.stream().map(each -> answer.value(masked(call.required("name"), each))).toList(),
+        answer);
     answer.note(
         (found.size() >= Completion.LIMIT
                 ? "Cut: there may be more values."
                 : "Rare values may be missing.")
             + " Ask for a shorter time, or search for a value.");
+  }
+
+  /** The value may be a string literal of TraceQL. */
+  private static String masked(String name, String literal) {
+    String value = literal.replaceAll("^\"|\"$|\\\\(?=\")", "").replace("\\n", "\n");
+    String masked = Secrets.mask(name, value);
+    return masked.equals(value) ? literal : '"' + masked + '"';
   }
 
   private static void list(List<String> found, ToolResult answer) {

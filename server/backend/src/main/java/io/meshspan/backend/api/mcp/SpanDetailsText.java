@@ -1,5 +1,6 @@
 package io.meshspan.backend.api.mcp;
 
+import io.meshspan.log.text.Secrets;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.analysis.RootCause;
@@ -50,8 +51,8 @@ final class SpanDetailsText {
     writeExceptions();
     span.parent().ifPresent(parent -> answer.line("parent: %s", parent.hex()));
     span.attributes().stream()
-        .filter(each -> isShort(each.value().text()))
-        .forEach(each -> answer.line("%s = %s", each.key(), each.value().text()));
+        .filter(each -> isShort(ToolResult.masked(each)))
+        .forEach(each -> answer.line("%s = %s", each.key(), ToolResult.masked(each)));
     answer.line("resource:%s", shortValues(span.resource().attributes()));
     if (!span.scope().name().isEmpty()) {
       answer.line(
@@ -102,7 +103,7 @@ final class SpanDetailsText {
     }
     for (Value value : found) {
       answer.line("%s%s:", value.scope(), value.key());
-      value.text().lines().forEach(line -> answer.line("| %s", line));
+      Secrets.mask(value.text()).lines().forEach(line -> answer.line("| %s", line));
     }
   }
 
@@ -164,13 +165,13 @@ final class SpanDetailsText {
   }
 
   private static void add(String scope, List<Attribute> attributes, List<Value> to) {
-    attributes.forEach(each -> to.add(new Value(scope, each.key(), each.value().text())));
+    attributes.forEach(each -> to.add(new Value(scope, each.key(), ToolResult.masked(each))));
   }
 
   private static String shortValues(List<Attribute> attributes) {
     return attributes.stream()
-        .filter(each -> isShort(each.value().text()))
-        .map(each -> " " + each.key() + "=" + each.value().text())
+        .filter(each -> isShort(ToolResult.masked(each)))
+        .map(each -> " " + each.key() + "=" + ToolResult.masked(each))
         .collect(Collectors.joining());
   }
 

@@ -1,6 +1,7 @@
 package io.meshspan.backend.api.mcp;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.query.analysis.UnfinishedSpans;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
@@ -41,12 +42,12 @@ final class ToolResult {
   }
 
   /**
-   * Adds a line, and wraps a long one. Line breaks in span data are replaced, so it cannot forge
-   * lines.
+   * Adds a line with secrets masked, and wraps a long one. Line breaks in span data are replaced,
+   * so it cannot forge lines.
    */
   @FormatMethod
   void line(String format, Object... values) {
-    String line = SafeText.oneLine(String.format(Locale.ROOT, format, values));
+    String line = SafeText.oneLine(Secrets.mask(String.format(Locale.ROOT, format, values)));
     int from = 0;
     do {
       int to = Math.min(line.length(), from + MAX_LINE);
@@ -98,16 +99,22 @@ final class ToolResult {
   }
 
   String value(String text, int maxLength) {
+    String masked = Secrets.mask(text);
     cutIf(
-        SafeText.length(text) > maxLength,
+        SafeText.length(masked) > maxLength,
         "long values of spans. span_details shows a whole value if you give its key.");
-    return SafeText.truncate(text, maxLength);
+    return SafeText.truncate(masked, maxLength);
+  }
+
+  /** The attribute's whole value, with secrets masked. */
+  static String masked(Attribute attribute) {
+    return Secrets.mask(attribute.key(), attribute.value().text());
   }
 
   /** Returns attributes for a list of spans or series. If not all fit, the shortest stay. */
   String attributes(List<Attribute> attributes) {
     List<String> texts =
-        attributes.stream().map(each -> each.key() + "=" + value(each.value().text())).toList();
+        attributes.stream().map(each -> each.key() + "=" + value(masked(each))).toList();
     Set<Integer> kept = new TreeSet<>();
     int length = 0;
     for (int i :

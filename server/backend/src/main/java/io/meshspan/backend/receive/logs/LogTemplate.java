@@ -1,6 +1,7 @@
 package io.meshspan.backend.receive.logs;
 
 import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.log.text.Secrets;
 import java.util.regex.Pattern;
 
 /** Masks the values in a log text, so that the repetitions of a message are equal. */
@@ -9,9 +10,8 @@ final class LogTemplate {
 
   private static final Pattern QUOTED = Pattern.compile("(?<!\\w)([\"'`]).*?(\\1|$)");
 
-  /** The value of {@code key=value}, and the word after the name of a credential. */
   private static final Pattern LABELED =
-      Pattern.compile("(?i)(=|(?:password|secret|token|key): ?|bearer |basic )\\S+");
+      Pattern.compile("(?i)(=|(?:key|" + Secrets.NAME + "): ?)\\S+");
 
   /** Numbers, ids, addresses, URLs and paths. */
   private static final Pattern VALUE =
@@ -22,7 +22,7 @@ final class LogTemplate {
   /** Returns the masked first line. Plain words remain, even if they are a name. */
   static String of(String text) {
     String line = Texts.shortened(text.strip(), MAX_CHARS).lines().findFirst().orElse("");
-    line = QUOTED.matcher(line).replaceAll("…");
+    line = QUOTED.matcher(Secrets.mask(line)).replaceAll("…");
     line = LABELED.matcher(line).replaceAll("$1…");
     return VALUE.matcher(line).replaceAll("…");
   }
