@@ -2,8 +2,6 @@ package io.meshspan.cli.check;
 
 /** A failed step of a check. The message gives the reason and what to do. */
 final class FailedStepException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final String step;
 
   FailedStepException(String step, String text) {

@@ -5,8 +5,6 @@ import java.util.stream.Collectors;
 
 /** Thrown if a file is invalid. Contains all problems, not only the first. */
 public final class InvalidYamlException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private final transient List<Problem> problems;
 
   InvalidYamlException(List<Problem> problems) {

@@ -10,8 +10,6 @@ import java.nio.file.Path;
 
 /** The data directory cannot be used. The message is one line with the reason. */
 public final class DataDirectoryException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   DataDirectoryException(Path directory, IOException cause) {
     super("Cannot store spans in " + directory + ": " + reason(cause), cause);
   }

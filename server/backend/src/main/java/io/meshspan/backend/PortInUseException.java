@@ -2,8 +2,6 @@ package io.meshspan.backend;
 
 /** A port of the backend is in use. The message says what to do. */
 public final class PortInUseException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public PortInUseException(int port, String purpose, Throwable cause) {
     super(
         "Port "

@@ -2,8 +2,6 @@ package io.meshspan.query;
 
 /** Thrown if a query times out while it waits for a memory permit. */
 public final class MemoryLimitException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   MemoryLimitException(int permits) {
     super(
         "the backend has memory for only "

@@ -2,8 +2,6 @@ package io.meshspan.query;
 
 /** What was requested does not exist. The message is for the client. */
 public final class NotFoundException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public NotFoundException(String message) {
     super(message);
   }

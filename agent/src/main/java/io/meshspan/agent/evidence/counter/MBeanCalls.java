@@ -33,9 +33,7 @@ final class MBeanCalls {
   private int firstReadings;
 
   /** Ends a thread whose call has returned after all. */
-  static final class Abandoned extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
+  static final class Abandoned extends RuntimeException {}
 
   MBeanCalls(CallBudget budget) {
     this.budget = budget;

@@ -2,8 +2,6 @@ package io.meshspan.agent.evidence.plain;
 
 /** A getter does more than read, or its code cannot be examined. */
 final class NotPlainException extends RuntimeException {
-  private static final long serialVersionUID = 1;
-
   NotPlainException() {
     super(null, null, false, false);
   }

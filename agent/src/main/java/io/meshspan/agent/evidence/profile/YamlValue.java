@@ -15,7 +15,6 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** A value in a YAML file. A missing one has a null node, and the line of its parent. */
 record YamlValue(String name, Node node, int line, BiConsumer<Integer, String> warnings) {
   private static final class InvalidValueException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1;
     final int line;
 
     InvalidValueException(int line, String message) {

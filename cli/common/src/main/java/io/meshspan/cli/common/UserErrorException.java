@@ -2,8 +2,6 @@ package io.meshspan.cli.common;
 
 /** An error that the user can fix. The message is one line that says what is wrong and how. */
 public final class UserErrorException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public UserErrorException(String message) {
     super(message);
   }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 
 /** Thrown if a contract call reverted or ran out of gas. */
 public final class RevertedException extends Exception {
-  private static final long serialVersionUID = 1L;
   private static final Bytes ERROR_WITH_TEXT = Bytes.fromHex("08c379a0");
   private static final int TEXT_FROM = 4 + 64;
 

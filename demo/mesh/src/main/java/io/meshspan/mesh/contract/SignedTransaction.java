@@ -32,8 +32,6 @@ record SignedTransaction(
 
   /** Thrown if a transaction is invalid in any state. */
   static final class MalformedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     MalformedException(String message) {
       super(message);
     }

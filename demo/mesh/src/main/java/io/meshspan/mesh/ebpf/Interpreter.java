@@ -40,8 +40,6 @@ final class Interpreter {
 
   /** Thrown if a program accesses memory outside of its regions. */
   static final class FaultException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     FaultException(String what) {
       super(what);
     }

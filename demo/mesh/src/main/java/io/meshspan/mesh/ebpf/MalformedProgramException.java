@@ -2,8 +2,6 @@ package io.meshspan.mesh.ebpf;
 
 /** Thrown if an object file or its bytecode is invalid. */
 final class MalformedProgramException extends IllegalArgumentException {
-  private static final long serialVersionUID = 1L;
-
   MalformedProgramException(String what) {
     super(what);
   }

@@ -14,8 +14,6 @@ final class RecentIds {
         Collections.synchronizedSet(
             Collections.newSetFromMap(
                 new LinkedHashMap<String, Boolean>() {
-                  private static final long serialVersionUID = 1L;
-
                   @Override
                   protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
                     return size() > capacity;

@@ -23,8 +23,6 @@ final class Chain implements AutoCloseable {
   private final PositionFile positions;
   private final Map<Digest, Long> heights =
       new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Digest, Long> eldest) {
           return size() > RECENT;

@@ -7,8 +7,6 @@ import java.io.IOException;
  * well after the file's name and a colon.
  */
 public final class NotTextException extends IOException {
-  private static final long serialVersionUID = 1;
-
   NotTextException(String message) {
     super(message);
   }

@@ -42,8 +42,6 @@ public final class YamlText {
 
   /** Text that is no YAML, or exceeds a limit. Lines and columns count from 1. */
   public static final class InvalidException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public final int line;
     public final int column;
     public final String advice;

@@ -188,9 +188,7 @@ final class DiskQueue implements AutoCloseable {
   }
 
   /** The batch must be split. */
-  static final class TooLargeException extends Exception {
-    private static final long serialVersionUID = 1;
-  }
+  static final class TooLargeException extends Exception {}
 
   private record Losses(SpanAccounting accounting, ExporterLog log) implements SpoolLosses {
     @Override

@@ -6,8 +6,6 @@ import java.time.Duration;
 
 /** The backend responded with a gRPC status other than OK. */
 final class GrpcStatusException extends IOException {
-  private static final long serialVersionUID = 1;
-
   private final GrpcStatusCode status;
   private final Duration retryDelay;
 

@@ -10,8 +10,6 @@ import java.util.function.UnaryOperator;
 
 /** The backend or an intermediary responded with an error status. */
 public final class HttpStatusException extends IOException {
-  private static final long serialVersionUID = 1;
-
   private final int status;
   private final Duration retryDelay;
 

@@ -4,8 +4,6 @@ import io.meshspan.sdk.otlp.PartialSuccess;
 
 /** The backend accepted a batch but rejected some of its spans, or added a warning. */
 final class PartialSuccessException extends Exception {
-  private static final long serialVersionUID = 1;
-
   private final long rejectedSpans;
 
   PartialSuccessException(PartialSuccess response) {

@@ -15,8 +15,6 @@ final class SuspectBatches {
 
   private final Map<String, Suspicion> suspicions =
       new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Suspicion> eldest) {
           return size() > MAX_BATCHES;

@@ -7,8 +7,6 @@ import java.util.List;
  * An exporter left out spans that are too large for its protocol; it sent the rest of the batch.
  */
 public final class TooLargeSpansException extends Exception {
-  private static final long serialVersionUID = 1;
-
   private final transient List<SpanData> spans;
 
   /**

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The bytes are not a valid OTLP message. */
 public final class MalformedOtlpException extends IOException {
-  private static final long serialVersionUID = 1;
-
   MalformedOtlpException(String reason) {
     super("invalid OTLP message: " + reason);
   }

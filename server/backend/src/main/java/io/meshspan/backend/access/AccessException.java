@@ -2,8 +2,6 @@ package io.meshspan.backend.access;
 
 /** The access settings are invalid. The message is one line that says what to change. */
 public final class AccessException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public AccessException(String message) {
     super(message);
   }

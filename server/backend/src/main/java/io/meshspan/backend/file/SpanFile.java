@@ -72,7 +72,5 @@ public record SpanFile(QueryService queries, List<String> problems) {
     return problems;
   }
 
-  private static final class FullException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
+  private static final class FullException extends RuntimeException {}
 }

@@ -96,8 +96,6 @@ public final class BackpressuredResponse {
   }
 
   private static final class SlowClientException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     SlowClientException(Duration timeout) {
       super("the client read nothing for " + timeout.toSeconds() + " s", null, false, false);
     }

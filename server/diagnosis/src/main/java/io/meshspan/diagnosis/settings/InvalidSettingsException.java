@@ -4,8 +4,6 @@ import io.meshspan.conventions.yaml.Problem;
 
 /** Mistakes in a settings file, one a line. Each names its line, and says what to write instead. */
 public final class InvalidSettingsException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   /** Has no stack trace, which would bury the message in the log. */
   InvalidSettingsException(String message) {
     super(message, null, false, false);

@@ -2,8 +2,6 @@ package io.meshspan.store.clickhouse;
 
 /** Thrown if a request to ClickHouse fails. The message names the server and says what to do. */
 public final class ClickHouseException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   /** The scope of the failure. */
   enum Kind {
     /** The server does not answer, or has lost its tables. It may come back. */

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Another store has the directory open. */
 public final class StoreInUseException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   StoreInUseException(String message) {
     super(message);
   }

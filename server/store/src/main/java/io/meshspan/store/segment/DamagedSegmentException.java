@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A file is not a valid segment; the message says why. */
 public final class DamagedSegmentException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   DamagedSegmentException(String message) {
     super(message);
   }

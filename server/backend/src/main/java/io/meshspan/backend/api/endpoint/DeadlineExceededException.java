@@ -2,8 +2,6 @@ package io.meshspan.backend.api.endpoint;
 
 /** The results that were sent are incomplete: DEADLINE_EXCEEDED with this message. */
 public final class DeadlineExceededException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public DeadlineExceededException(String message) {
     super(message);
   }

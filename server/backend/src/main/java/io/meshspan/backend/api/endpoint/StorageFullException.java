@@ -2,8 +2,6 @@ package io.meshspan.backend.api.endpoint;
 
 /** There is no room to store what was sent: status 507 with this message. */
 public final class StorageFullException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   public StorageFullException(String message) {
     super(message);
   }

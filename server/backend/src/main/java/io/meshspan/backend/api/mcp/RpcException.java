@@ -16,7 +16,6 @@ final class RpcException extends RuntimeException {
   static final int HEADER_MISMATCH = -32_020;
   static final int UNSUPPORTED_VERSION = -32_022;
 
-  private static final long serialVersionUID = 1L;
   private static final int MAX_MESSAGE = 1_000;
 
   private final ObjectNode error = JsonNodeFactory.instance.objectNode();

@@ -103,8 +103,6 @@ final class ViewJson {
   }
 
   private static final class Names extends PropertyNamingStrategy {
-    private static final long serialVersionUID = 1;
-
     @Override
     public String nameForGetterMethod(MapperConfig<?> config, AnnotatedMethod method, String name) {
       return nameOf(method);
@@ -112,8 +110,6 @@ final class ViewJson {
   }
 
   private static final class Annotations extends JacksonAnnotationIntrospector {
-    private static final long serialVersionUID = 1;
-
     @Override
     public JsonFormat.Value findFormat(Annotated member) {
       return nameOf(member).endsWith("Nano")

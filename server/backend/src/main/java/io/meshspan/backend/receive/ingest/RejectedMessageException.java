@@ -4,8 +4,6 @@ import java.time.Duration;
 
 /** A message was rejected completely. The text is for the client. */
 public final class RejectedMessageException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   /** The reason, which decides whether the client should retry. */
   public enum Kind {
     MALFORMED,

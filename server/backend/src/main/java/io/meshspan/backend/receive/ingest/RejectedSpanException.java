@@ -2,8 +2,6 @@ package io.meshspan.backend.receive.ingest;
 
 /** A span is invalid. Has no stack trace. */
 public final class RejectedSpanException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final RejectReason reason;
 
   public RejectedSpanException(RejectReason reason) {

@@ -2,8 +2,6 @@ package io.meshspan.query.traceql.parse;
 
 /** An invalid query. The message contains the position and the reason, in one line. */
 public final class TraceQlException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private TraceQlException(String message) {
     super(message);
   }
