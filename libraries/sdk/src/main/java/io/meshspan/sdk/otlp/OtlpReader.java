@@ -29,13 +29,8 @@ public final class OtlpReader {
    */
   public static List<SpanData> spans(byte[] request) throws MalformedOtlpException {
     OtlpReader reader = new OtlpReader(request);
-    while (reader.in.hasMore()) {
-      int tag = reader.in.tag();
-      if (tag == (1 << 3 | BYTES)) {
-        reader.resourceSpans();
-      } else {
-        reader.in.skip(tag);
-      }
+    while (reader.in.seek(1 << 3 | BYTES)) {
+      reader.resourceSpans();
     }
     return List.copyOf(reader.spans);
   }

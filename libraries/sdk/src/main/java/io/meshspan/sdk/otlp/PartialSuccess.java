@@ -16,19 +16,14 @@ public record PartialSuccess(long rejectedSpans, String message) {
     long rejected = 0;
     String message = "";
     ProtobufReader in = new ProtobufReader(response);
-    while (in.hasMore()) {
-      int tag = in.tag();
-      if (tag != PARTIAL_SUCCESS) {
-        in.skip(tag);
-        continue;
-      }
+    while (in.seek(PARTIAL_SUCCESS)) {
       int outer = in.enter();
       while (in.hasMore()) {
-        int inner = in.tag();
-        switch (inner) {
+        int tag = in.tag();
+        switch (tag) {
           case REJECTED_SPANS -> rejected = in.varint();
           case ERROR_MESSAGE -> message = in.text();
-          default -> in.skip(inner);
+          default -> in.skip(tag);
         }
       }
       in.leave(outer);

@@ -70,6 +70,18 @@ final class ProtobufReader {
     end = outer;
   }
 
+  /** Skips to the next field with this tag. Returns false at the end of the current message. */
+  boolean seek(int wanted) throws MalformedOtlpException {
+    while (hasMore()) {
+      int tag = tag();
+      if (tag == wanted) {
+        return true;
+      }
+      skip(tag);
+    }
+    return false;
+  }
+
   interface FieldReader {
     void read() throws MalformedOtlpException;
   }
@@ -77,13 +89,8 @@ final class ProtobufReader {
   /** Reads an embedded message of which only one repeated field matters. */
   void repeated(int fieldTag, FieldReader reader) throws MalformedOtlpException {
     int outer = enter();
-    while (hasMore()) {
-      int tag = tag();
-      if (tag == fieldTag) {
-        reader.read();
-      } else {
-        skip(tag);
-      }
+    while (seek(fieldTag)) {
+      reader.read();
     }
     leave(outer);
   }

@@ -21,12 +21,7 @@ public final class RetryInfo {
   public static Duration delay(byte[] status) {
     try {
       ProtobufReader in = new ProtobufReader(status);
-      while (in.hasMore()) {
-        int tag = in.tag();
-        if (tag != STATUS_DETAILS) {
-          in.skip(tag);
-          continue;
-        }
+      while (in.seek(STATUS_DETAILS)) {
         int outer = in.enter();
         byte[] value = retryInfo(in);
         in.leave(outer);
@@ -58,19 +53,14 @@ public final class RetryInfo {
   private static Duration delayOf(ProtobufReader in) throws MalformedOtlpException {
     long seconds = 0;
     long nanos = 0;
-    while (in.hasMore()) {
-      int tag = in.tag();
-      if (tag != RETRY_DELAY) {
-        in.skip(tag);
-        continue;
-      }
+    while (in.seek(RETRY_DELAY)) {
       int outer = in.enter();
       while (in.hasMore()) {
-        int inner = in.tag();
-        switch (inner) {
+        int tag = in.tag();
+        switch (tag) {
           case SECONDS -> seconds = in.varint();
           case NANOS -> nanos = in.varint();
-          default -> in.skip(inner);
+          default -> in.skip(tag);
         }
       }
       in.leave(outer);

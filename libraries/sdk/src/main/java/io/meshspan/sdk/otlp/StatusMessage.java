@@ -10,16 +10,9 @@ public final class StatusMessage {
   public static String read(byte[] status) {
     try {
       ProtobufReader in = new ProtobufReader(status);
-      while (in.hasMore()) {
-        int tag = in.tag();
-        if (tag == MESSAGE) {
-          return in.text();
-        }
-        in.skip(tag);
-      }
+      return in.seek(MESSAGE) ? in.text() : "";
     } catch (MalformedOtlpException e) {
-      // Treated as absent.
+      return "";
     }
-    return "";
   }
 }
