@@ -10,7 +10,6 @@ import io.opentelemetry.api.common.Value;
 import io.opentelemetry.api.common.ValueType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Decodes {@code KeyValue} and {@code AnyValue} to the most specific attribute type. */
 final class ValueReader {
@@ -25,7 +24,13 @@ final class ValueReader {
   /** Reads an attribute; the reader must be at its length. */
   void attribute(AttributesBuilder to) throws MalformedOtlpException {
     KeyValue entry = entry(0);
-    put(entry.getKey(), entry.getValue(), to);
+    Value<?> value = entry.getValue();
+    if (value.getType() == ValueType.ARRAY && ((List<?>) value.getValue()).isEmpty()) {
+      to.put(AttributeKey.stringArrayKey(entry.getKey()), List.of());
+    } else {
+      // The builder narrows scalars and uniform arrays to their own types.
+      to.put(AttributeKey.valueKey(entry.getKey()), value);
+    }
   }
 
   private KeyValue entry(int depth) throws MalformedOtlpException {
@@ -78,39 +83,5 @@ final class ValueReader {
     List<KeyValue> entries = new ArrayList<>();
     in.repeated(1 << 3 | LENGTH, () -> entries.add(entry(depth + 1)));
     return Value.of(entries.toArray(KeyValue[]::new));
-  }
-
-  private static void put(String key, Value<?> value, AttributesBuilder to) {
-    switch (value.getType()) {
-      case STRING -> to.put(AttributeKey.stringKey(key), (String) value.getValue());
-      case BOOLEAN -> to.put(AttributeKey.booleanKey(key), (Boolean) value.getValue());
-      case LONG -> to.put(AttributeKey.longKey(key), (Long) value.getValue());
-      case DOUBLE -> to.put(AttributeKey.doubleKey(key), (Double) value.getValue());
-      case ARRAY -> putList(key, value, to);
-      default -> to.put(AttributeKey.valueKey(key), value);
-    }
-  }
-
-  private static void putList(String key, Value<?> value, AttributesBuilder to) {
-    List<?> values = (List<?>) value.getValue();
-    if (values.isEmpty() || areAll(ValueType.STRING, values)) {
-      to.put(AttributeKey.stringArrayKey(key), each(values, String.class::cast));
-    } else if (areAll(ValueType.BOOLEAN, values)) {
-      to.put(AttributeKey.booleanArrayKey(key), each(values, Boolean.class::cast));
-    } else if (areAll(ValueType.LONG, values)) {
-      to.put(AttributeKey.longArrayKey(key), each(values, Long.class::cast));
-    } else if (areAll(ValueType.DOUBLE, values)) {
-      to.put(AttributeKey.doubleArrayKey(key), each(values, Double.class::cast));
-    } else {
-      to.put(AttributeKey.valueKey(key), value);
-    }
-  }
-
-  private static boolean areAll(ValueType type, List<?> values) {
-    return values.stream().allMatch(each -> ((Value<?>) each).getType() == type);
-  }
-
-  private static <T> List<T> each(List<?> values, Function<Object, T> cast) {
-    return values.stream().map(each -> cast.apply(((Value<?>) each).getValue())).toList();
   }
 }
