@@ -30,12 +30,6 @@ record InMemorySpanCursor(Span span, List<String> keys) implements SpanCursor {
 
   @Override
   public Optional<AttributeValue> attribute(int key) {
-    String name = keys.get(key);
-    for (Attribute attribute : span.attributes()) {
-      if (attribute.key().equals(name)) {
-        return Optional.of(attribute.value());
-      }
-    }
-    return Optional.empty();
+    return Optional.ofNullable(Attribute.find(span.attributes(), keys.get(key)));
   }
 }

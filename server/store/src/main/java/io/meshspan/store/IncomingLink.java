@@ -3,6 +3,7 @@ package io.meshspan.store;
 import static java.util.Objects.requireNonNull;
 
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Link;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -47,12 +48,7 @@ public record IncomingLink(
   }
 
   public static IncomingLink of(Span span, Link link) {
-    String nodeId =
-        span.attributes().stream()
-            .filter(attribute -> attribute.key().equals(AttributeNames.MESH_NODE_ID))
-            .map(attribute -> attribute.value().text())
-            .findFirst()
-            .orElse("");
+    String nodeId = Attribute.text(span.attributes(), AttributeNames.MESH_NODE_ID).orElse("");
     return new IncomingLink(
         link.traceId(),
         link.spanId(),

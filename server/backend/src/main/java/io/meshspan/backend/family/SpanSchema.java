@@ -2,7 +2,6 @@ package io.meshspan.backend.family;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.conventions.yaml.Spelling;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Span;
@@ -67,7 +66,7 @@ record SpanSchema(
 
   void check(Span span, Consumer<Violation> violations) {
     for (String name : required) {
-      if (Attributes.find(span.attributes(), name) == null
+      if (Attribute.find(span.attributes(), name) == null
           && !(name.equals(ProcessIdentity.NODE_ID) && span.resource().text(name).isPresent())) {
         violations.accept(
             new Violation(

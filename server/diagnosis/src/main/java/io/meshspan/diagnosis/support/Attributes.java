@@ -14,24 +14,10 @@ public final class Attributes {
 
   /** Returns "" if there is none. */
   public static String text(List<Attribute> attributes, String key) {
-    AttributeValue value = find(attributes, key);
+    AttributeValue value = Attribute.find(attributes, key);
     return value instanceof AttributeValue.StringValue text
         ? text.value()
         : value == null ? "" : value.text();
-  }
-
-  /** Returns null if there is none. */
-  public static AttributeValue find(List<Attribute> attributes, String key) {
-    // Decoders intern keys, so their hash codes are cached and cheaper to compare than the
-    // characters.
-    int hash = key.hashCode();
-    for (int i = 0; i < attributes.size(); i++) {
-      String each = attributes.get(i).key();
-      if (each.hashCode() == hash && each.equals(key)) {
-        return attributes.get(i).value();
-      }
-    }
-    return null;
   }
 
   public static String text(Span span, String key) {
@@ -40,7 +26,7 @@ public final class Attributes {
 
   /** The first hundred elements of an array; empty if there is none. */
   public static List<String> texts(Span span, String key) {
-    return find(span.attributes(), key) instanceof AttributeValue.ArrayValue array
+    return Attribute.find(span.attributes(), key) instanceof AttributeValue.ArrayValue array
         ? array.values().stream()
             .limit(MAX_TEXTS)
             .map(each -> Texts.shortened(each.text(), 200))
@@ -50,7 +36,7 @@ public final class Attributes {
 
   /** Returns NaN if there is none. Zipkin has numbers as text. */
   public static double number(Span span, String key) {
-    return number(find(span.attributes(), key));
+    return number(Attribute.find(span.attributes(), key));
   }
 
   /** Returns NaN for null. */

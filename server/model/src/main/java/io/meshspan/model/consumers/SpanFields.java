@@ -26,14 +26,7 @@ public interface SpanFields {
   }
 
   static SpanFields of(List<Attribute> attributes) {
-    return key -> {
-      for (Attribute attribute : attributes) {
-        if (attribute.key().equals(key)) {
-          return attribute.value();
-        }
-      }
-      return null;
-    };
+    return key -> Attribute.find(attributes, key);
   }
 
   /** Returns "" if it is absent. */

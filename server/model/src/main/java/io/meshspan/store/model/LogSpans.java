@@ -145,10 +145,6 @@ public final class LogSpans {
   }
 
   private static String text(Event event, String key) {
-    return event.attributes().stream()
-        .filter(each -> each.key().equals(key))
-        .map(each -> each.value().text())
-        .findFirst()
-        .orElse("");
+    return Attribute.text(event.attributes(), key).orElse("");
   }
 }

@@ -38,12 +38,7 @@ public final class Resource {
 
   /** The text of the first attribute with this key. */
   public Optional<String> text(String key) {
-    for (Attribute attribute : attributes) {
-      if (attribute.key().equals(key)) {
-        return Optional.of(attribute.value().text());
-      }
-    }
-    return Optional.empty();
+    return Attribute.text(attributes, key);
   }
 
   long heapUsage() {

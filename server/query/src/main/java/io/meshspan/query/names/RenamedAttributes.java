@@ -88,10 +88,9 @@ public final class RenamedAttributes {
   public static Optional<AttributeValue> otherValue(Span span, String key) {
     for (OtherName other : OTHERS.getOrDefault(key, List.of())) {
       if (other.spans().contains(span.name())) {
-        for (Attribute attribute : span.attributes()) {
-          if (attribute.key().equals(other.key())) {
-            return Optional.of(attribute.value());
-          }
+        AttributeValue value = Attribute.find(span.attributes(), other.key());
+        if (value != null) {
+          return Optional.of(value);
         }
       }
     }

@@ -92,12 +92,7 @@ public final class NodeDirectory {
 
   /** The span's own {@code mesh.node.id}; "" for none. */
   public static String nodeIdOf(Span span) {
-    for (Attribute attribute : span.attributes()) {
-      if (attribute.key().equals(ProcessIdentity.NODE_ID)) {
-        return attribute.value().text();
-      }
-    }
-    return "";
+    return Attribute.text(span.attributes(), ProcessIdentity.NODE_ID).orElse("");
   }
 
   /** {@link ProcessIdentity#of}, cached. */

@@ -81,8 +81,8 @@ final class SeriesMatcher {
 
   private List<Attribute> labels(List<Attribute> first, List<Attribute> second) {
     List<Attribute> labels = new ArrayList<>();
-    Optional<String> firstName = name(first);
-    Optional<String> secondName = name(second);
+    Optional<String> firstName = Attribute.text(first, NAME);
+    Optional<String> secondName = Attribute.text(second, NAME);
     if (firstName.isPresent() && secondName.isPresent()) {
       String both = firstName.get() + " " + arithmetic.sign() + " " + secondName.get();
       labels.add(Attribute.of(NAME, "(" + both + ")"));
@@ -94,12 +94,5 @@ final class SeriesMatcher {
       }
     }
     return labels;
-  }
-
-  private static Optional<String> name(List<Attribute> labels) {
-    return labels.stream()
-        .filter(each -> each.key().equals(NAME))
-        .map(each -> each.value().text())
-        .findFirst();
   }
 }

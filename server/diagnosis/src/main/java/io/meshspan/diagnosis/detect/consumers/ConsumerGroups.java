@@ -8,7 +8,6 @@ import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Statement;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
@@ -24,6 +23,7 @@ import io.meshspan.model.consumers.MemberChange;
 import io.meshspan.model.consumers.OpenTransaction;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.KindNames;
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.List;
@@ -251,6 +251,6 @@ public final class ConsumerGroups {
   }
 
   private static SpanFields fieldsOf(Span span) {
-    return key -> Attributes.find(span.attributes(), key);
+    return key -> Attribute.find(span.attributes(), key);
   }
 }

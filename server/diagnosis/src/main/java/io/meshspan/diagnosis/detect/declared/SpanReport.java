@@ -33,15 +33,15 @@ record SpanReport(Evidence evidence, Span span, List<Attribute> ofEvent, Node no
 
   /** Looks in the event, the span and its resource, in this order. Returns null if all lack it. */
   AttributeValue get(String key) {
-    AttributeValue value = Attributes.find(ofEvent, key);
-    value = value != null ? value : Attributes.find(span.attributes(), key);
+    AttributeValue value = Attribute.find(ofEvent, key);
+    value = value != null ? value : Attribute.find(span.attributes(), key);
     return value != null
         ? value
         : switch (key) {
           case "duration" -> new AttributeValue.DoubleValue(span.durationNanos() / 1e9);
           case "status" ->
               new AttributeValue.StringValue(span.status().code().name().toLowerCase(Locale.ROOT));
-          default -> Attributes.find(span.resource().attributes(), key);
+          default -> Attribute.find(span.resource().attributes(), key);
         };
   }
 

@@ -4,6 +4,7 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.names.AttributeNames;
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Status;
@@ -43,7 +44,7 @@ record ModelCall(
 
   /** The first of several dimensions, which by convention is the batch; otherwise 0. */
   private static long rowsOf(Span span) {
-    return Attributes.find(span.attributes(), AttributeNames.ML_INPUT_SHAPE)
+    return Attribute.find(span.attributes(), AttributeNames.ML_INPUT_SHAPE)
                 instanceof AttributeValue.ArrayValue shape
             && shape.values().size() > 1
         ? (long) Attributes.number(shape.values().get(0))

@@ -7,6 +7,7 @@ import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.model.Freshness;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Span;
 import java.util.List;
 
@@ -51,7 +52,7 @@ public record ReceivedSpan(Node node, Span span, long at) {
   }
 
   public SpanFields fields() {
-    return key -> Attributes.find(span.attributes(), key);
+    return key -> Attribute.find(span.attributes(), key);
   }
 
   /** The span's end, by its node's clock. */

@@ -105,12 +105,8 @@ public final class FieldResolver {
   }
 
   public static Value in(List<Attribute> attributes, String name) {
-    for (Attribute each : attributes) {
-      if (each.key().equals(name)) {
-        return value(each.value());
-      }
-    }
-    return ABSENT;
+    AttributeValue found = Attribute.find(attributes, name);
+    return found == null ? ABSENT : value(found);
   }
 
   public static Value value(AttributeValue from) {
