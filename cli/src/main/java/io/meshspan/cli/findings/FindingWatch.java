@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.diagnosis.finding.Note;
+import io.meshspan.model.CappedMap;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -35,7 +35,7 @@ public final class FindingWatch {
   private final Optional<String> mesh;
   private final Duration idleTimeout;
   private final Duration retryDelay;
-  private final Map<String, JsonNode> printed = new LinkedHashMap<>();
+  private final Map<String, JsonNode> printed = CappedMap.fifo(MAX_REMEMBERED);
   private String lastEventId = "";
 
   FindingWatch(
@@ -161,9 +161,6 @@ public final class FindingWatch {
                 Collections.frequency(finding.path("notes").findValuesAsText("type"), "evidence"));
     boolean isRepeated = state.equals(printed.remove(key));
     printed.put(key, state);
-    if (printed.size() > MAX_REMEMBERED) {
-      printed.remove(printed.keySet().iterator().next());
-    }
     return isRepeated || printer.test(finding);
   }
 }

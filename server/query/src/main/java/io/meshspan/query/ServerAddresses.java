@@ -1,12 +1,12 @@
 package io.meshspan.query;
 
+import io.meshspan.model.CappedMap;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,13 +43,7 @@ public final class ServerAddresses {
 
   /** Creates an empty map that drops its oldest entries beyond this size. */
   public ServerAddresses(int capacity) {
-    this.instances =
-        new LinkedHashMap<>() {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Optional<Server>> eldest) {
-            return size() > capacity;
-          }
-        };
+    this.instances = CappedMap.fifo(capacity);
   }
 
   /** Learns the addresses of server spans. */

@@ -1,5 +1,6 @@
 package io.meshspan.query.nodes;
 
+import io.meshspan.model.CappedMap;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
@@ -82,11 +83,10 @@ public final class NodeDirectory {
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /** The member that a process's spans name; empty if they name several. Least recent first. */
-  private final Map<ProcessIdentity, Optional<NodeKey>> hosted =
-      new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<ProcessIdentity, Optional<NodeKey>> hosted = CappedMap.lru(MAX_NODES);
 
   private final Map<NodeKey, Node> nodes = new LinkedHashMap<>(16, 0.75f, true);
-  private final Map<String, Resource> byLaunch = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, Resource> byLaunch = CappedMap.lru(MAX_LAUNCHES);
   private final Map<InMesh, Node> byName = new HashMap<>();
   private final Map<InMesh, Set<Node>> replicasByService = new HashMap<>();
 
@@ -185,9 +185,6 @@ public final class NodeDirectory {
         && !launch.id().isEmpty()
         && SpanHeapUsage.of(resource.attributes()) <= MAX_RESOURCE_BYTES) {
       byLaunch.put(launch.id(), resource);
-      if (byLaunch.size() > MAX_LAUNCHES) {
-        byLaunch.remove(byLaunch.keySet().iterator().next());
-      }
     }
   }
 
@@ -210,9 +207,6 @@ public final class NodeDirectory {
     if (known == null) {
       hosted.put(process, Optional.of(member));
       remove(process.key());
-      if (hosted.size() > MAX_NODES) {
-        hosted.remove(hosted.keySet().iterator().next());
-      }
     } else if (!known.equals(Optional.of(member))) {
       hosted.put(process, Optional.empty());
     }

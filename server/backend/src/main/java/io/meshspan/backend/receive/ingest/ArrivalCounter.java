@@ -1,12 +1,12 @@
 package io.meshspan.backend.receive.ingest;
 
 import io.meshspan.model.Arrivals;
+import io.meshspan.model.CappedMap;
 import io.meshspan.store.model.Span;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class ArrivalCounter {
   /** Exporters send a batch about every five seconds. A shorter time would inflate the rate. */
   private static final long MIN_RATE_NANOS = 5_000_000_000L;
 
-  private final Map<String, Counts> byService = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, Counts> byService = CappedMap.lru(MAX_SERVICES);
   private final InstantSource clock;
 
   private static final class Counts {
@@ -100,11 +100,7 @@ public final class ArrivalCounter {
 
   private Counts countsOf(String service) {
     String name = service.substring(0, Math.min(service.length(), MAX_NAME_CHARS));
-    Counts counts = byService.computeIfAbsent(name, any -> new Counts());
-    if (byService.size() > MAX_SERVICES) {
-      byService.remove(byService.keySet().iterator().next());
-    }
-    return counts;
+    return byService.computeIfAbsent(name, any -> new Counts());
   }
 
   /** Sorted by service. */

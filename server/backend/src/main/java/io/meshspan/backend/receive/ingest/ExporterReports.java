@@ -1,10 +1,10 @@
 package io.meshspan.backend.receive.ingest;
 
+import io.meshspan.model.CappedMap;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +24,7 @@ public final class ExporterReports {
   private static final Pattern ID = Pattern.compile("id=([0-9a-f]{1,32})");
   private static final Pattern COUNT = Pattern.compile("([a-z_]{1,32})=([0-9]{1,18})");
 
-  private final Map<String, Report> byId = new LinkedHashMap<>();
+  private final Map<String, Report> byId = CappedMap.fifo(MAX_EXPORTERS);
   private final Clock clock;
 
   /**
@@ -64,9 +64,6 @@ public final class ExporterReports {
   private synchronized void put(String id, Report report) {
     byId.remove(id);
     byId.put(id, report);
-    if (byId.size() > MAX_EXPORTERS) {
-      byId.remove(byId.keySet().iterator().next());
-    }
   }
 
   /** Oldest first. */

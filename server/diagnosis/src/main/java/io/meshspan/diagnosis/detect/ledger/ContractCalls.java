@@ -11,13 +11,13 @@ import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.topology.contact.RecentSpans;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.model.CappedMap;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +49,7 @@ public final class ContractCalls implements Rule {
   private final long[] seen = new long[1 << SEEN_BITS];
 
   /** Commits that are replayed, or that lack the trace of their sender, by span id. */
-  private final Map<Long, Commit> commits = new LinkedHashMap<>();
+  private final Map<Long, Commit> commits = CappedMap.fifo(MAX_PENDING);
 
   /** {@code id} is the hash code of the transaction's id. */
   private record Commit(int id, String account, boolean isReplayed) {}
@@ -115,9 +115,6 @@ public final class ContractCalls implements Rule {
               Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_ID).hashCode(),
               shortened(Attributes.text(span, AttributeNames.LEDGER_TRANSACTION_SENDER)),
               isReplayed));
-      if (commits.size() > MAX_PENDING) {
-        commits.remove(commits.keySet().iterator().next());
-      }
     }
   }
 

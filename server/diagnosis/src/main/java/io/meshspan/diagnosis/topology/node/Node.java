@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.model.CappedMap;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -43,7 +44,7 @@ public final class Node {
   private final RequestShare share;
   private final Sampling sampling = new Sampling();
   private final ProcessRuns runs = new ProcessRuns();
-  private final Map<Node, ContactFailure> failures = new LinkedHashMap<>();
+  private final Map<Node, ContactFailure> failures = CappedMap.fifo(MAX_FAILURES);
   private String name;
 
   /** This member and its peers; empty for a replica. */
@@ -328,9 +329,6 @@ public final class Node {
     dueAt = NEVER;
     becomeMember(true);
     addPeer(caller);
-    if (failures.size() >= MAX_FAILURES && !failures.containsKey(caller)) {
-      failures.remove(failures.keySet().iterator().next());
-    }
     failures.merge(caller, failure, this::mostInformative);
   }
 

@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.SpanKeys;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.model.CappedMap;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.requests.OperationNames;
@@ -18,7 +19,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class ActivityLog implements Rule {
 
   private final Deque<SampledSpan> recent = new ArrayDeque<>();
   private final Map<TraceId, Deque<SampledSpan>> byTrace = new HashMap<>();
-  private final Map<Long, SampledSpan> unfinished = new LinkedHashMap<>();
+  private final Map<Long, SampledSpan> unfinished = CappedMap.fifo(MAX_UNFINISHED);
   private final Set<MeshId> changedMeshes = new HashSet<>();
   private int samples;
 
@@ -63,9 +63,6 @@ public final class ActivityLog implements Rule {
         SpanKeys.ofParent(report),
         SampledSpan.of(report, name, node, SpanActivity.of(report), now));
     changedMeshes.add(node.mesh());
-    if (unfinished.size() > MAX_UNFINISHED) {
-      unfinished.remove(unfinished.keySet().iterator().next());
-    }
   }
 
   private void add(Span span, Node node, long now) {

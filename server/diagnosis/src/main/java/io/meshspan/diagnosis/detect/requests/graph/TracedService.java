@@ -6,6 +6,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.topology.node.Node;
+import io.meshspan.model.CappedMap;
 import io.meshspan.store.node.MeshId;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,7 +37,7 @@ public final class TracedService extends GraphComponent {
   final Set<ServiceProcess> processes = new LinkedHashSet<>();
 
   /** The services that serve its calls, by the name of the call's target. */
-  final Map<String, Address> addresses = new LinkedHashMap<>();
+  final Map<String, Address> addresses = CappedMap.fifo(MAX_ADDRESSES);
 
   /** The {@link ServiceProcess#fingerprint}s of an earlier run of the backend. */
   final Set<Integer> earlierProcesses = new HashSet<>();
@@ -134,9 +135,6 @@ public final class TracedService extends GraphComponent {
   /** Records that a call to this target had a server span. */
   public void onServerSpan(String target, TracedService callee, long now) {
     Address known = addresses.get(target);
-    if (known == null && addresses.size() >= MAX_ADDRESSES) {
-      addresses.remove(addresses.keySet().iterator().next());
-    }
     if (known == null || !known.service().equals(callee)) {
       boolean isShared = known != null && !known.service().isDropped;
       addresses.put(target, new Address(callee, isShared ? now + SHARED_FOR : NEVER));

@@ -2,12 +2,12 @@ package io.meshspan.diagnosis.detect.requests.measure;
 
 import io.meshspan.diagnosis.support.SpanErrors;
 import io.meshspan.diagnosis.support.SpanKeys;
+import io.meshspan.model.CappedMap;
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +17,7 @@ final class LoggedExceptions {
   /** Enough for 1,000 failures/s between two exports of spans. */
   private static final int MAX_SPANS = 5_000;
 
-  private final Map<Long, Event> bySpan = new LinkedHashMap<>();
+  private final Map<Long, Event> bySpan = CappedMap.fifo(MAX_SPANS);
 
   /** Remembers the exception of a {@link LogSpans log record}. Returns false if it has none. */
   boolean add(Span record) {
@@ -30,9 +30,6 @@ final class LoggedExceptions {
         SpanKeys.of(record.traceId(), owner.get()),
         exception.get(),
         (one, other) -> one.epochNanos() > other.epochNanos() ? one : other);
-    if (bySpan.size() > MAX_SPANS) {
-      bySpan.remove(bySpan.keySet().iterator().next());
-    }
     return true;
   }
 
