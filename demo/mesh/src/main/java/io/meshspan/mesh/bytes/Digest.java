@@ -33,11 +33,6 @@ public record Digest(Bytes bytes) {
     }
   }
 
-  /** Parses 64 hexadecimal digits with an optional prefix 0x. */
-  public static Digest fromHex(String hex) {
-    return new Digest(Bytes.fromHex(hex));
-  }
-
   @Override
   public String toString() {
     return "0x" + bytes.hex();

@@ -69,10 +69,6 @@ public final class Wallet {
         TransactionType.TRANSFER, Optional.of(to), wei, nonce -> Bytes.empty(), PAYMENT_GAS);
   }
 
-  public CompletableFuture<Receipt> deploy(Bytes initCode, long gas) {
-    return deploy(nonce -> initCode, gas);
-  }
-
   /**
    * Deploys a contract that depends on the nonce.
    *

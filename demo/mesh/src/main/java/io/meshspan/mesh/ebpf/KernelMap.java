@@ -8,7 +8,7 @@ import com.sun.jna.Pointer;
  *
  * @param descriptor file descriptor
  */
-record KernelMap(int descriptor, int keyBytes, int valueBytes) {
+record KernelMap(int descriptor) {
   private static final long ANY = 0;
 
   /** Returns whether the value was set. */

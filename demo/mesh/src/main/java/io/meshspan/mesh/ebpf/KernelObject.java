@@ -77,12 +77,12 @@ final class KernelObject implements AutoCloseable {
         name, type, Libbpf.bpf_program__fd(program), Libbpf.bpf_program__insn_cnt(program));
   }
 
-  KernelMap map(String name, int keyBytes, int valueBytes) {
+  KernelMap map(String name) {
     int descriptor = Libbpf.bpf_object__find_map_fd_by_name(object, name);
     if (descriptor < 0) {
       throw new IllegalArgumentException("the object has no map " + name);
     }
-    return new KernelMap(descriptor, keyBytes, valueBytes);
+    return new KernelMap(descriptor);
   }
 
   /**

@@ -39,15 +39,10 @@ final class SyscallTracer implements AutoCloseable {
             object.program(ENTER, "raw_tracepoint"),
             object.program(EXIT, "raw_tracepoint"),
             object.program(SYNC, "kprobe")); // also the type of a uprobe's program
-    this.totals = object.map("totals", Integer.BYTES, Long.BYTES);
-    this.ring = new SyncRing(object.map("syncs", 0, 0));
+    this.totals = object.map("totals");
+    this.ring = new SyncRing(object.map("syncs"));
     this.syncSpans = new SyncSpans(names, logSyncs);
-    this.spans =
-        new RunningSpans(
-            object.map("running", Integer.BYTES, Long.BYTES),
-            object.map("calls_of", Long.BYTES, SpanCalls.BYTES),
-            names,
-            probes);
+    this.spans = new RunningSpans(object.map("running"), object.map("calls_of"), names, probes);
   }
 
   /**
@@ -64,8 +59,8 @@ final class SyscallTracer implements AutoCloseable {
                   () ->
                       new EbpfUnavailableException(
                           "system calls of this architecture are not supported"));
-      object.map("process", Integer.BYTES, Long.BYTES).putNumber(0, ProcessHandle.current().pid());
-      names.configure(object.map("kinds", Integer.BYTES, Long.BYTES));
+      object.map("process").putNumber(0, ProcessHandle.current().pid());
+      names.configure(object.map("kinds"));
       SyscallTracer tracer = new SyscallTracer(object, names);
       object.attach(EXIT);
       object.attach(ENTER);

@@ -15,11 +15,6 @@ public record NodeAddresses(Optional<String> domain, ToIntFunction<NodeId> ports
   private static final String LOOPBACK = "127.0.0.1";
   private static final String ALL_INTERFACES = "0.0.0.0";
 
-  /** All nodes on this host, on loopback. */
-  public static NodeAddresses onLoopback(ToIntFunction<NodeId> ports) {
-    return new NodeAddresses(Optional.empty(), ports);
-  }
-
   public String hostOf(NodeId node) {
     return domain.map(name -> node + "." + name).orElse(LOOPBACK);
   }

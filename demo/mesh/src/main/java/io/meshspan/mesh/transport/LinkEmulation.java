@@ -23,10 +23,6 @@ public record LinkEmulation(Map<MeshLink, LinkDelay> delays) {
     delays = Map.copyOf(delays);
   }
 
-  public static LinkEmulation none() {
-    return new LinkEmulation(Map.of());
-  }
-
   /**
    * Links of 2 to 6 ms that get up to 50 % slower in busy hours, and a link that closes the ring:
    * the shortest way in quiet hours, the longest in busy ones.

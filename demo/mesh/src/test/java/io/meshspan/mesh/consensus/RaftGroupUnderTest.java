@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,7 +53,7 @@ final class RaftGroupUnderTest implements AutoCloseable {
         ReplicatedSettings.start(
             node,
             NODES,
-            NodeAddresses.onLoopback(ports::get),
+            new NodeAddresses(Optional.empty(), ports::get),
             directory,
             securityOf(identities.of(node, meshspan)),
             (index, entry) -> read.add(node + " " + entry),

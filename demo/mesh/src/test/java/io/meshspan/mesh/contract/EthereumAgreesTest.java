@@ -94,7 +94,8 @@ class EthereumAgreesTest {
     assertThat(results).isEqualTo(expected);
     assertThat(chain.ledger.tip().stateRoot())
         .isEqualTo(
-            Digest.fromHex("3d0ca5e216d1c6d79b137492ae15bacf0000695680c158bbfaa36200d0bd0cb9"));
+            new Digest(
+                Bytes.fromHex("3d0ca5e216d1c6d79b137492ae15bacf0000695680c158bbfaa36200d0bd0cb9")));
   }
 
   /** Writes the input of the other implementation: accounts with a balance, and transactions. */

@@ -187,7 +187,8 @@ class DaoTest {
             ledger,
             entry -> late.thenCompose(now -> log.append(entry)),
             CLOCK);
-    var first = slow.deploy(founding.next(evm, ledger.tip()).orElseThrow(), DeploymentSteps.GAS);
+    var code = founding.next(evm, ledger.tip()).orElseThrow();
+    var first = slow.deploy(nonce -> code, DeploymentSteps.GAS);
     founder = new CommunityDeployment(founding, slow, evm, ledger);
     founder.step();
     late.complete(null);

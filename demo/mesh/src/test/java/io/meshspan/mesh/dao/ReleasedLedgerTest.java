@@ -3,6 +3,7 @@ package io.meshspan.mesh.dao;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.api.Meshspan;
+import io.meshspan.mesh.bytes.Bytes;
 import io.meshspan.mesh.bytes.Digest;
 import io.meshspan.mesh.contract.Account;
 import io.meshspan.mesh.contract.Address;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedLedgerTest {
   private static final int BLOCKS = 188;
   private static final Digest STATE =
-      Digest.fromHex("282a029774b96dae75ae24fa95051a0288acb22b366a8bacaf09d4ebbcd0d451");
+      new Digest(Bytes.fromHex("282a029774b96dae75ae24fa95051a0288acb22b366a8bacaf09d4ebbcd0d451"));
 
   @TempDir Path data;
 

@@ -52,7 +52,7 @@ final class PolicyProgramTest {
     Random random = new Random(99);
     KernelObject object = KernelObject.load(ProgramObject.MESSAGE_POLICY);
     try (KernelPolicy inKernel = new KernelPolicy(object)) {
-      KernelMap sizes = object.map("sizes", Integer.BYTES, Long.BYTES);
+      KernelMap sizes = object.map("sizes");
       assertThat(inKernel.instructions()).isEqualTo(interpreted.instructions());
       for (int i = 0; i < RUNS; i++) {
         int bytes = random.nextInt() >>> random.nextInt(32);

@@ -183,7 +183,8 @@ class ForwardingTest {
     for (NodeId node : topology.nodes()) {
       LinkSecurity security =
           identities.of(node, Meshspan.of(OpenTelemetry.noop())).links(topology);
-      Transport transport = Transport.listen(node, topology, LinkEmulation.none(), security, FREE);
+      Transport transport =
+          Transport.listen(node, topology, new LinkEmulation(Map.of()), security, FREE);
       opened.add(transport);
       transports.put(node, transport);
     }
@@ -215,7 +216,7 @@ class ForwardingTest {
             delivered::add);
     forwarders.put(node, forwarder);
     transport.start(
-        NodeAddresses.onLoopback(neighbour -> transports.get(neighbour).port()),
+        new NodeAddresses(Optional.empty(), neighbour -> transports.get(neighbour).port()),
         (neighbour, frame) -> forwarder.receive(neighbour, (Frame.Message) frame));
   }
 

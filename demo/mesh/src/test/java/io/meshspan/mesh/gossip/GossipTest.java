@@ -18,6 +18,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -143,11 +144,15 @@ class GossipTest {
     List<NodeId> nodes = List.of(ONE, TWO);
     try (Gossip second =
         Gossip.join(
-            TWO, nodes, NodeAddresses.onLoopback(ports::get), untraced)) { // nobody is there yet
+            TWO,
+            nodes,
+            new NodeAddresses(Optional.empty(), ports::get),
+            untraced)) { // nobody is there yet
       CompletableFuture<Void> joined = second.joined();
       second.actors().terminate();
       await().atMost(60, SECONDS).until(second::isExcluded);
-      try (Gossip first = Gossip.join(ONE, nodes, NodeAddresses.onLoopback(ports::get), untraced)) {
+      try (Gossip first =
+          Gossip.join(ONE, nodes, new NodeAddresses(Optional.empty(), ports::get), untraced)) {
         second.rejoin().get(60, SECONDS);
         assertThat(joined).succeedsWithin(Duration.ofSeconds(60));
         assertThat(first.membership().reachable()).contains(TWO);

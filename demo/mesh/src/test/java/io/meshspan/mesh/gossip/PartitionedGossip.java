@@ -9,6 +9,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,7 +28,11 @@ final class PartitionedGossip implements AutoCloseable {
     for (NodeId id : ids) {
       mesh.nodes.put(
           id,
-          Gossip.join(id, ids, NodeAddresses.onLoopback(mesh.ports::get), Meshspan.of(telemetry)));
+          Gossip.join(
+              id,
+              ids,
+              new NodeAddresses(Optional.empty(), mesh.ports::get),
+              Meshspan.of(telemetry)));
     }
     return mesh;
   }

@@ -23,6 +23,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -60,13 +62,14 @@ class SecuredLinksTest {
     ofTwo = identities.of(TWO, meshspan);
     one = listen(ONE, ofOne);
     two = listen(TWO, ofTwo);
-    one.start(NodeAddresses.onLoopback(node -> 1), (neighbour, frame) -> atOne.add(frame));
-    two.start(NodeAddresses.onLoopback(node -> one.port()), (neighbour, frame) -> {});
+    one.start(
+        new NodeAddresses(Optional.empty(), node -> 1), (neighbour, frame) -> atOne.add(frame));
+    two.start(new NodeAddresses(Optional.empty(), node -> one.port()), (neighbour, frame) -> {});
     await().atMost(20, SECONDS).until(() -> two.connected().contains(ONE));
   }
 
   private static Transport listen(NodeId node, NodeIdentity identity) throws IOException {
-    return Transport.listen(node, RING, LinkEmulation.none(), identity.links(RING), FREE);
+    return Transport.listen(node, RING, new LinkEmulation(Map.of()), identity.links(RING), FREE);
   }
 
   @AfterEach

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +64,7 @@ class ManagedRaftTest {
           ReplicatedSettings.start(
               node,
               NODES,
-              NodeAddresses.onLoopback(ports::get),
+              new NodeAddresses(Optional.empty(), ports::get),
               data.resolve(node.toString()),
               new PeerTls(identity.keyManager(), identity.trustManager(NODES), SpiffeIds::nodeOf),
               (index, entry) -> apply(node),

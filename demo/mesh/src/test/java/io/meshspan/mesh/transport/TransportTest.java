@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +59,8 @@ class TransportTest {
     identities = new IssuedIdentities(data, 3, Duration.ofHours(1));
     one = Transport.listen(ONE, RING, SLOW, securityOf(ONE), FREE);
     two = startedTwo();
-    one.start(NodeAddresses.onLoopback(node -> 1), (neighbour, frame) -> atOne.add(frame));
+    one.start(
+        new NodeAddresses(Optional.empty(), node -> 1), (neighbour, frame) -> atOne.add(frame));
     awaitLink();
   }
 
@@ -69,7 +71,7 @@ class TransportTest {
   private Transport startedTwo() throws IOException {
     Transport transport = Transport.listen(TWO, RING, SLOW, securityOf(TWO), FREE);
     transport.start(
-        NodeAddresses.onLoopback(node -> one.port()),
+        new NodeAddresses(Optional.empty(), node -> one.port()),
         (neighbour, frame) -> {
           if (frame instanceof Frame.Probe probe) {
             transport.send(neighbour, new Frame.ProbeReply(probe.number()));
