@@ -35,7 +35,7 @@ import org.apache.pekko.cluster.typed.Cluster;
  * try (Gossip gossip = Gossip.join(self, nodes, addresses, meshspan)) {
  *   gossip.publish(links.qualities());
  *   gossip.links();                        // of all nodes
- *   gossip.membership().unreachable();
+ *   gossip.reachable();
  *   gossip.announce();
  *   gossip.present();                      // nodes that take part
  * }
@@ -176,10 +176,10 @@ public final class Gossip implements AutoCloseable {
     return replicator.intentions();
   }
 
-  /** The members that this node knows of. */
-  public Membership membership() {
+  /** The members that respond, including this node; none before it joins, or once excluded. */
+  public Set<NodeId> reachable() {
     if (isExcluded()) {
-      return Membership.ALONE;
+      return Set.of();
     }
     ClusterEvent.CurrentClusterState state = Cluster.get(system).state();
     Set<NodeId> unreachable = new TreeSet<>();
@@ -190,7 +190,7 @@ public final class Gossip implements AutoCloseable {
         reachable.add(nodeOf(member));
       }
     }
-    return new Membership(reachable, unreachable);
+    return reachable;
   }
 
   private NodeId nodeOf(Member member) {

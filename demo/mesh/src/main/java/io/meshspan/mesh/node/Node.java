@@ -12,7 +12,6 @@ import io.meshspan.mesh.federation.Federation;
 import io.meshspan.mesh.forwarding.ForwardingCounts;
 import io.meshspan.mesh.forwarding.MessagePolicy;
 import io.meshspan.mesh.gossip.Gossip;
-import io.meshspan.mesh.gossip.Membership;
 import io.meshspan.mesh.identity.NodeIdentity;
 import io.meshspan.mesh.identity.SpiffeIds;
 import io.meshspan.mesh.link.LinkChangeSpans;
@@ -29,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -260,9 +260,9 @@ final class Node implements AutoCloseable {
   /** The status line that the parent process parses. */
   String status() {
     RaftState raft = context.settings().state();
-    Membership membership = context.gossip().membership();
+    Set<NodeId> reachable = context.gossip().reachable();
     ForwardingCounts messages = context.forwarder().counts();
-    long peers = context.others().stream().filter(membership.reachable()::contains).count();
+    long peers = context.others().stream().filter(reachable::contains).count();
     return String.format(
         Locale.ROOT,
         "STATUS role=%s term=%d commit=%d peers=%d sent=%d delivered=%d %s %s ebpf=%s",

@@ -116,7 +116,7 @@ record NodeContext(
 
   /** Peers that are reachable and have announced themselves; all peers if there are none. */
   List<NodeId> activePeers() {
-    Set<NodeId> reachable = gossip.membership().reachable();
+    Set<NodeId> reachable = gossip.reachable();
     Set<NodeId> present = gossip.present();
     List<NodeId> active =
         others().stream().filter(reachable::contains).filter(present::contains).toList();

@@ -5,7 +5,6 @@ import io.meshspan.mesh.autonomic.HealingAction;
 import io.meshspan.mesh.autonomic.ManagedNode;
 import io.meshspan.mesh.autonomic.Reading;
 import io.meshspan.mesh.autonomic.Reading.Quantity;
-import io.meshspan.mesh.gossip.Membership;
 import io.meshspan.mesh.link.LinkQuality;
 import io.meshspan.mesh.routing.Route;
 import io.meshspan.mesh.topology.MeshLink;
@@ -46,9 +45,9 @@ record SelfManagement(NodeContext context, List<ManagedResource> resources) impl
   }
 
   private void readPeers(List<Reading> readings) {
-    Membership membership = context.gossip().membership();
+    Set<NodeId> members = context.gossip().reachable();
     for (NodeId peer : context.others()) {
-      double reachable = membership.reachable().contains(peer) ? 1 : 0;
+      double reachable = members.contains(peer) ? 1 : 0;
       readings.add(new Reading(Quantity.PEER_REACHABLE, peer.toString(), reachable));
     }
   }
@@ -129,7 +128,7 @@ record SelfManagement(NodeContext context, List<ManagedResource> resources) impl
   /** Succeeds if all other reachable nodes have a route that avoids the lost node or link. */
   private ActionOutcome reroute(NodeId lost, Predicate<Route> usesIt) {
     context.routes().updateCosts(context.costs().current());
-    Set<NodeId> reachable = context.gossip().membership().reachable();
+    Set<NodeId> reachable = context.gossip().reachable();
     for (NodeId destination : context.others()) {
       if (destination.equals(lost) || !reachable.contains(destination)) {
         continue;

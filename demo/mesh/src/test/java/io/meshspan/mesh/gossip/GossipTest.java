@@ -50,7 +50,7 @@ class GossipTest {
     for (Gossip gossip : mesh.nodes.values()) {
       gossip.announce();
     }
-    awaitOnAll(gossip -> gossip.membership().reachable().equals(ALL));
+    awaitOnAll(gossip -> gossip.reachable().equals(ALL));
     awaitOnAll(gossip -> gossip.present().equals(ALL));
   }
 
@@ -83,7 +83,7 @@ class GossipTest {
 
   @Test
   void afterAPartitionAllNodesHaveBothSidesUpdatesAndMergesLinkToThem() throws Exception {
-    awaitOnAll(gossip -> gossip.membership().reachable().equals(ALL));
+    awaitOnAll(gossip -> gossip.reachable().equals(ALL));
     mesh.cutOff(THREE);
     BigInteger proposal = new BigInteger("815");
     MeshLink near = MeshLink.between(ONE, TWO);
@@ -122,7 +122,7 @@ class GossipTest {
 
   @Test
   void anExcludedNodeIsRemovedAndPublishesItsStateWhenItRejoins() throws Exception {
-    awaitOnAll(gossip -> gossip.membership().reachable().equals(ALL));
+    awaitOnAll(gossip -> gossip.reachable().equals(ALL));
     mesh.cutOff(THREE);
     gossip(THREE).announceVote(new BigInteger("99"), VoteChoice.FOR, 130);
     await().atMost(60, SECONDS).until(() -> gossip(THREE).isExcluded());
@@ -155,7 +155,7 @@ class GossipTest {
           Gossip.join(ONE, nodes, new NodeAddresses(Optional.empty(), ports::get), untraced)) {
         second.rejoin().get(60, SECONDS);
         assertThat(joined).succeedsWithin(Duration.ofSeconds(60));
-        assertThat(first.membership().reachable()).contains(TWO);
+        assertThat(first.reachable()).contains(TWO);
       }
     }
   }
