@@ -18,6 +18,7 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.Ports;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessTokens;
+import io.meshspan.backend.access.Right;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,6 +29,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -217,7 +219,7 @@ final class CheckCommandTest {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessTokens.read(right)),
+            Optional.of(AccessTokens.read(Map.of(Right.ALL, right))),
             Optional.empty(),
             Set.of(),
             Access.Unprotected.REFUSED);

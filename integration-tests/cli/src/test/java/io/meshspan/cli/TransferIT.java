@@ -9,6 +9,7 @@ import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.AccessTokens;
+import io.meshspan.backend.access.Right;
 import java.io.BufferedWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -386,7 +388,7 @@ final class TransferIT {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessTokens.read(token)),
+            Optional.of(AccessTokens.read(Map.of(Right.ALL, token))),
             Optional.empty(),
             Set.of(),
             Access.Unprotected.REFUSED);

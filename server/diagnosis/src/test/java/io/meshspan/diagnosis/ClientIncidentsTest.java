@@ -3,6 +3,7 @@ package io.meshspan.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.settings.RuleSettings;
 import io.meshspan.diagnosis.summary.SummaryJson;
@@ -80,7 +81,11 @@ final class ClientIncidentsTest {
     for (String mesh : List.of("live", "default")) {
       assertThat(
               summary
-                  .write(findings, Map.of(), RuleSettings.NONE, Optional.of(mesh))
+                  .write(
+                      findings,
+                      Map.of(),
+                      RuleSettings.of(FindingKinds.ofBuild()),
+                      Optional.of(mesh))
                   .findValuesAsText("kind"))
           .containsExactly("failing-requests", "stuck-consumer");
     }

@@ -49,7 +49,7 @@ final class MaintenanceTest {
     Instant time = Instant.EPOCH.plusNanos(now);
     Silences silences = Silences.open(Clock.fixed(time, ZoneOffset.UTC), Optional.empty());
     for (String node : nodes) {
-      var unused = silences.add(new FindingMatcher("", node, ""), time.plusSeconds(60), "");
+      var unused = silences.add(new FindingMatcher("", node, ""), time.plusSeconds(60), "", "");
     }
     return silences.silencedBy(findings).keySet();
   }

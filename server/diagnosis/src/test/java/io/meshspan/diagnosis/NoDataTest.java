@@ -122,7 +122,7 @@ final class NoDataTest {
   private List<String> unmuted(LiveBackend backend, FindingMatcher matcher) {
     Clock clock = Clock.fixed(Instant.EPOCH.plusNanos(Scene.nanos(200)), ZoneOffset.UTC);
     Silences silences = Silences.open(clock, Optional.empty());
-    var unused = silences.add(matcher, clock.instant().plusSeconds(HOUR), "");
+    var unused = silences.add(matcher, clock.instant().plusSeconds(HOUR), "", "");
     var muted = silences.silencedBy(backend.alerts());
     return Scene.names(
         backend.alerts().stream().filter(it -> !muted.containsKey(it.id())).toList());

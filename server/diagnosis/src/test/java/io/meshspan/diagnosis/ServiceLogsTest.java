@@ -45,7 +45,8 @@ final class ServiceLogsTest {
                                     new SpanId(~span.spanId().bits()),
                                     Optional.of(span.spanId()),
                                     event,
-                                    span.resource())))
+                                    span.resource(),
+                                    1)))
             .toList();
     spans.replaceAll(span -> span.withEvents(List.of()));
     spans.addAll(records);

@@ -68,7 +68,7 @@ final class LoggedSpansTest {
   private static Span record(long trace) {
     Event event = new Event("log", 15, OF_ANN, 0);
     return LogSpans.record(
-        new TraceId(0, trace), new SpanId(2), Optional.of(new SpanId(1)), event, SHOP);
+        new TraceId(0, trace), new SpanId(2), Optional.of(new SpanId(1)), event, SHOP, 1);
   }
 
   private static SpanProjection ofUser(String name) {

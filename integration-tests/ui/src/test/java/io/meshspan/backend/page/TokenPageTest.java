@@ -7,8 +7,10 @@ import io.meshspan.backend.BackendConfig;
 import io.meshspan.backend.access.Access;
 import io.meshspan.backend.access.Access.Unprotected;
 import io.meshspan.backend.access.AccessTokens;
+import io.meshspan.backend.access.Right;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +38,7 @@ class TokenPageTest {
     Access access =
         new Access(
             Access.loopback(),
-            Optional.of(AccessTokens.read(file)),
+            Optional.of(AccessTokens.read(Map.of(Right.ALL, file))),
             Optional.empty(),
             Set.of(),
             Unprotected.REFUSED);

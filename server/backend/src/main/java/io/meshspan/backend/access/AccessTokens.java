@@ -30,11 +30,6 @@ public final class AccessTokens {
     return new AccessTokens(files);
   }
 
-  /** Reads one file, whose tokens have all rights. */
-  public static AccessTokens read(Path file) {
-    return read(Map.of(Right.ALL, file));
-  }
-
   /**
    * Applies changes of the files.
    *

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,8 @@ final class AccessFilesTest {
 
   @Test
   void aByteOrderMarkAndWhitespaceAroundTheTokenAreIgnored() throws Exception {
-    AccessTokens token = AccessTokens.read(file("rw-r-----", "\ufeff\n  " + TOKEN + " \r\n"));
+    AccessTokens token =
+        AccessTokens.read(Map.of(Right.ALL, file("rw-r-----", "\ufeff\n  " + TOKEN + " \r\n")));
     assertThat(AccessToken.parse(TOKEN).filter(token::isValid)).isPresent();
     assertThat(AccessToken.parse(TOKEN + "=").filter(token::isValid)).isEmpty();
     assertThat(AccessToken.parse("")).isEmpty();
@@ -53,7 +55,7 @@ final class AccessFilesTest {
       })
   void aFileThatHoldsNoTokenIsRefusedWithoutQuotingIt(String text) throws Exception {
     Path file = file("rw-------", text);
-    assertThatThrownBy(() -> AccessTokens.read(file))
+    assertThatThrownBy(() -> AccessTokens.read(Map.of(Right.ALL, file)))
         .isInstanceOf(AccessException.class)
         .hasMessageStartingWith("--token-file: ")
         .hasMessageContaining(file.toString())
@@ -67,7 +69,7 @@ final class AccessFilesTest {
   void aTokenFileThatEverybodyCanReadIsRejected() throws Exception {
     FilePermissions.assumeSupported(folder);
     Path file = file("rw-r--r--", TOKEN);
-    assertThatThrownBy(() -> AccessTokens.read(file))
+    assertThatThrownBy(() -> AccessTokens.read(Map.of(Right.ALL, file)))
         .hasMessage(
             "--token-file: everybody on this machine can read " + file + ": run chmod o-r on it");
   }
@@ -75,7 +77,7 @@ final class AccessFilesTest {
   @Test
   void aMissingFileIsReported() {
     Path missing = folder.resolve("nowhere");
-    assertThatThrownBy(() -> AccessTokens.read(missing))
+    assertThatThrownBy(() -> AccessTokens.read(Map.of(Right.ALL, missing)))
         .hasMessage("--token-file: there is no file " + missing);
     assertThatThrownBy(() -> CertificateFiles.read(missing, missing))
         .hasMessage("--tls-cert: there is no file " + missing);
@@ -127,7 +129,7 @@ final class AccessFilesTest {
     assertThatThrownBy(() -> access(beyond, Optional.empty(), Unprotected.REFUSED))
         .isInstanceOf(AccessException.class)
         .hasMessageContainingAll("--token-file", "--tls-cert", "--insecure");
-    AccessTokens token = AccessTokens.read(file("rw-------", TOKEN));
+    AccessTokens token = AccessTokens.read(Map.of(Right.ALL, file("rw-------", TOKEN)));
     assertThatCode(() -> access(beyond, Optional.of(token), Unprotected.REFUSED))
         .doesNotThrowAnyException();
     assertThatCode(() -> access(beyond, Optional.empty(), Unprotected.ACCEPTED))

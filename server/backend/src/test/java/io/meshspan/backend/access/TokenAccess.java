@@ -18,7 +18,9 @@ public final class TokenAccess {
   private TokenAccess() {}
 
   static Access on(InetAddress address, Path folder) throws IOException {
-    return access(address, AccessTokens.read(write(folder.resolve("token"), TOKEN + "\n")));
+    return access(
+        address,
+        AccessTokens.read(Map.of(Right.ALL, write(folder.resolve("token"), TOKEN + "\n"))));
   }
 
   /** Access on loopback, with a file for each right that is named after it. */

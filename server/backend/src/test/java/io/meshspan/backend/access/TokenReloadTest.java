@@ -122,7 +122,9 @@ final class TokenReloadTest {
     Path data = Files.createSymbolicLink(folder.resolve("..data"), Path.of("..1"));
     tokens =
         AccessTokens.read(
-            Files.createSymbolicLink(folder.resolve("token"), Path.of("..data/token")));
+            Map.of(
+                Right.ALL,
+                Files.createSymbolicLink(folder.resolve("token"), Path.of("..data/token"))));
 
     Path next = Files.createSymbolicLink(folder.resolve("..data_tmp"), Path.of("..2"));
     Files.move(next, data, StandardCopyOption.ATOMIC_MOVE);

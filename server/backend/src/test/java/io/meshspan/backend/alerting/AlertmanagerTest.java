@@ -158,7 +158,7 @@ final class AlertmanagerTest {
       assertThat(end(first)).isBefore(Instant.now().plus(AlertmanagerOutbox.EXPIRY));
 
       Silence silence =
-          silences.add(new FindingMatcher("", "oslo", ""), Instant.now().plusSeconds(600), "");
+          silences.add(new FindingMatcher("", "oslo", ""), Instant.now().plusSeconds(600), "", "");
       awaitAlerts(0);
       assertThat(silences.remove(silence.id())).isPresent();
       awaitAlerts(1);
@@ -266,7 +266,7 @@ final class AlertmanagerTest {
       long before = alerting.deliveries().get(0).delivered();
 
       // A silenced finding has no end, so its alert ends at a time that is still to come.
-      silences.add(new FindingMatcher("", "lima", ""), Instant.now().plusSeconds(3_600), "");
+      silences.add(new FindingMatcher("", "lima", ""), Instant.now().plusSeconds(3_600), "", "");
       await().until(() -> alerting.deliveries().get(0).delivered() > before);
       Instant latestEnd = clock.instant();
       await().until(() -> Instant.now().isAfter(latestEnd));

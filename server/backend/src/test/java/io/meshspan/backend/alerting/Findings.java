@@ -117,7 +117,8 @@ public final class Findings {
   }
 
   static IncidentDescriber describer(Set<Long> silenced) {
-    return new IncidentDescriber(FindingKinds.ofBuild(), RuleSettings.NONE, silenced);
+    return new IncidentDescriber(
+        FindingKinds.ofBuild(), RuleSettings.of(FindingKinds.ofBuild()), silenced);
   }
 
   public static Finding ended(Finding f) {

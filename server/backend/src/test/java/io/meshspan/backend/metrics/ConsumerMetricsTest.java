@@ -24,7 +24,7 @@ final class ConsumerMetricsTest {
   }
 
   private void report(String group, long committed) {
-    var position = new GroupStatus.Position("orders-0", committed, Optional.empty(), -1);
+    var position = new GroupStatus.Position("orders-0", committed, Optional.empty(), -1, -1, -1);
     var unused =
         cluster.add(
             new GroupStatus(

@@ -25,7 +25,6 @@ public record RuleSettings(
     List<FindingKind> ownKinds,
     Map<String, List<Tuning>> tunings,
     List<String> warnings) {
-  public static final RuleSettings NONE = of(FindingKinds.ofBuild());
 
   /** Leaves these kinds as they are declared. */
   public static RuleSettings of(FindingKinds registered) {

@@ -279,7 +279,7 @@ final class DisturbedFaultsTest {
       Clock clock = Clock.fixed(Instant.EPOCH.plusNanos(alert.foundAt()), ZoneOffset.UTC);
       Silences silences = Silences.open(clock, Optional.empty());
       FindingMatcher matcher = new FindingMatcher("", neighbor, "");
-      var unused = silences.add(matcher, clock.instant().plusSeconds(3_600), "");
+      var unused = silences.add(matcher, clock.instant().plusSeconds(3_600), "", "");
       // A service's name includes its replicas, and a silence mutes harm that follows.
       if (alert.cause().isEmpty() && !matcher.test(alert.report().findingKey())) {
         assertThat(silences.silencedBy(backend.diagnosis().findings()))

@@ -51,7 +51,7 @@ final class SettingsParserTest {
                 Duration.ofMillis(200),
                 Duration.ofMinutes(2),
                 0.075,
-                RuleSettings.NONE));
+                RuleSettings.of(FindingKinds.ofBuild())));
     assertThat(parser.parse("# nothing yet\nignore-kinds: []"))
         .isEqualTo(DiagnosisSettings.DEFAULTS);
   }
@@ -143,7 +143,7 @@ final class SettingsParserTest {
         Duration.ofMillis(1 + random.nextInt(5_000)),
         Duration.ofSeconds(1 + random.nextInt(3_600)),
         (1 + random.nextInt(100)) / 100.0,
-        RuleSettings.NONE);
+        RuleSettings.of(FindingKinds.ofBuild()));
   }
 
   private List<String> some(List<String> names) {

@@ -55,13 +55,7 @@ public record GroupStatus(
       Optional<GroupMember> owner,
       long idleSeconds,
       long ageSeconds,
-      long minAgeSeconds) {
-    /** Creates a position whose age follows only from the reports of its log. */
-    public Position(
-        String partition, long committed, Optional<GroupMember> owner, long idleSeconds) {
-      this(partition, committed, owner, idleSeconds, -1, -1);
-    }
-  }
+      long minAgeSeconds) {}
 
   /** Reads a span that started at {@code at}. */
   public static GroupStatus read(long at, String coordinator, SpanFields span) {

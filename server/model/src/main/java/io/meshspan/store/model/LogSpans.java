@@ -58,13 +58,7 @@ public final class LogSpans {
     return spans;
   }
 
-  /** Encodes a sampled record. The owner is the span in which it was logged. */
-  public static Span record(
-      TraceId trace, SpanId id, Optional<SpanId> owner, Event event, Resource resource) {
-    return record(trace, id, owner, event, resource, 1);
-  }
-
-  /** Encodes a record with the W3C trace flags that it was sent with. */
+  /** Encodes a record with its W3C trace flags. The owner is the span in which it was logged. */
   public static Span record(
       TraceId trace, SpanId id, Optional<SpanId> owner, Event event, Resource resource, int flags) {
     return Span.builder(trace, id, NAME)

@@ -30,7 +30,7 @@ final class ConsumerClusterTest {
   }
 
   private static GroupStatus.Position owned(String partition, long committed) {
-    return new GroupStatus.Position(partition, committed, Optional.of(MEMBER), -1);
+    return new GroupStatus.Position(partition, committed, Optional.of(MEMBER), -1, -1, -1);
   }
 
   private Optional<GroupLag> report(
@@ -183,7 +183,8 @@ final class ConsumerClusterTest {
 
   @Test
   void theOffsetsOfAnEarlierSubscriptionAreLeftOut() {
-    GroupStatus.Position old = new GroupStatus.Position("orders-v1-0", 3, Optional.empty(), -1);
+    GroupStatus.Position old =
+        new GroupStatus.Position("orders-v1-0", 3, Optional.empty(), -1, -1, -1);
 
     assertThat(report(10, "b1", 2, old, owned("orders-0", 1)).orElseThrow().topics())
         .containsExactly("orders");

@@ -86,11 +86,6 @@ public final class MetricsEvaluator implements TraceVisitor {
     }
   }
 
-  /** Reads the whole time range. */
-  public void evaluate(SpanAccess source, BooleanSupplier isActive) {
-    evaluate(grid.range(), source, isActive);
-  }
-
   /**
    * Reads a part of the time range: rollups if they suffice, else single spans, else whole traces.
    *

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Queries for either name find spans of earlier versions and of this one. */
 final class RenamedAttributesTest {
   private static final long SECOND = 1_000_000_000;
+  private static final TimeGrid GRID = new TimeGrid(0, 10 * SECOND, 10 * SECOND);
 
   private final SpanStore store = new MemoryStore(new StoreLimits(100, 100, 1L << 20));
   private final QueryService queries = QueryService.of(store);
@@ -107,8 +108,8 @@ final class RenamedAttributesTest {
     MetricsEvaluator run =
         MetricsQuery.parse(
                 "{ span.mesh.message.id != nil } | count_over_time() by (span.mesh.message.id)")
-            .over(new TimeGrid(0, 10 * SECOND, 10 * SECOND), new SeriesLimits(10, 0));
-    run.evaluate(queries, () -> true);
+            .over(GRID, new SeriesLimits(10, 0));
+    run.evaluate(GRID.range(), queries, () -> true);
     List<Series> series = run.result().series();
     assertThat(series).hasSize(1);
     assertThat(series.get(0).toString()).contains("m-1").contains("2.0");
@@ -118,8 +119,8 @@ final class RenamedAttributesTest {
   void comparisonsTreatBothNamesAlike() {
     MetricsEvaluator run =
         MetricsQuery.parse("{ name = \"mesh.message_forward\" } | compare({ status = error })")
-            .over(new TimeGrid(0, 10 * SECOND, 10 * SECOND), new SeriesLimits(100, 0));
-    run.evaluate(queries, () -> true);
+            .over(GRID, new SeriesLimits(100, 0));
+    run.evaluate(GRID.range(), queries, () -> true);
     assertThat(run.result().series().toString())
         .contains("span.messaging.message.id")
         .doesNotContain("span.mesh.message.id");

@@ -97,7 +97,7 @@ final class MetricsOnDiskTest {
     MetricsEvaluator ofTraces = evaluatorOf(query);
     SPANS.forEach(span -> ofTraces.visit(new Trace(span.traceId(), List.of(span))));
     MetricsEvaluator ofColumns = evaluatorOf(query);
-    ofColumns.evaluate(QueryService.of(store), () -> true);
+    ofColumns.evaluate(GRID.range(), QueryService.of(store), () -> true);
 
     assertThat(ofColumns.inspectedTraces()).isZero();
     assertThat(samples(ofColumns)).isNotEmpty().isEqualTo(samples(ofTraces));

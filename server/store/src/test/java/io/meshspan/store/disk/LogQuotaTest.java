@@ -63,7 +63,7 @@ final class LogQuotaTest {
     Attribute message = Attribute.of(LogSpans.MESSAGE, Base64.getEncoder().encodeToString(text));
     Event event = new Event("log", 1_000 - trace, List.of(message), 0);
     return LogSpans.record(
-        new TraceId(0, trace), new SpanId(id + 1), Optional.of(new SpanId(1)), event, SHOP);
+        new TraceId(0, trace), new SpanId(id + 1), Optional.of(new SpanId(1)), event, SHOP, 1);
   }
 
   private static List<Span> spans() {

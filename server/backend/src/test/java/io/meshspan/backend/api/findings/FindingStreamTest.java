@@ -153,7 +153,7 @@ final class FindingStreamTest {
     assertThat(client.batch()).containsExactly("oslo kill open");
 
     Silence silence =
-        silences.add(new FindingMatcher("", "lima", ""), Instant.now().plusSeconds(600), "");
+        silences.add(new FindingMatcher("", "lima", ""), Instant.now().plusSeconds(600), "", "");
     assertThat(client.batch()).containsExactly("lima silent open silenced");
     assertThat(silences.remove(silence.id())).isPresent();
     assertThat(client.batch()).containsExactly("lima silent open");

@@ -81,11 +81,6 @@ public final class Silences {
     return StoredJson.write(new LocalSilences.Content(active()));
   }
 
-  /** Adds a silence of nobody in particular. */
-  public Silence add(FindingMatcher matcher, Instant until, String comment) {
-    return add(matcher, until, comment, "");
-  }
-
   /**
    * Adds a silence that begins now.
    *

@@ -102,7 +102,7 @@ final class SilencesTest {
 
   @Test
   void aSilenceSurvivesARestartUntilItEnds() {
-    Silence silence = openAt(10).add(NODE_2, at(100), "new disk");
+    Silence silence = openAt(10).add(NODE_2, at(100), "new disk", "");
     List<Finding> findings = List.of(finding(1, "node-2", 5, 0, 0), finding(2, "node-3", 5, 0, 0));
 
     assertThat(openAt(99).active()).containsExactly(silence);
@@ -115,7 +115,7 @@ final class SilencesTest {
 
   @Test
   void consequencesAreSilencedUntilTheyOutlastTheirCauseByAMinute() {
-    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    var unused = openAt(10).add(NODE_2, at(1_000), "", "");
     List<Finding> chain =
         List.of(
             finding(1, "node-2", 5, 100, 0),
@@ -128,7 +128,7 @@ final class SilencesTest {
 
   @Test
   void aSilenceMutesNeitherTheFaultOfAnotherNodeNorWhatFollowsFromThat() {
-    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    var unused = openAt(10).add(NODE_2, at(1_000), "", "");
     List<Finding> chain =
         List.of(
             finding(1, "node-2", 5, 0, 0),
@@ -140,7 +140,7 @@ final class SilencesTest {
 
   @Test
   void aSilencedConsequenceLeavesItsCauseAlone() {
-    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    var unused = openAt(10).add(NODE_2, at(1_000), "", "");
 
     assertThat(
             openAt(20)
@@ -150,7 +150,7 @@ final class SilencesTest {
 
   @Test
   void historyIsNotSilencedButWhatLateSpansRevealIs() {
-    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    var unused = openAt(10).add(NODE_2, at(1_000), "", "");
 
     assertThat(
             openAt(20)
@@ -183,7 +183,7 @@ final class SilencesTest {
     Files.createDirectory(data.resolve("silences.json.new"));
     Silences silences = openAt(0);
 
-    assertThat(List.of(silences.add(NODE_2, at(10), ""))).isEqualTo(silences.active());
+    assertThat(List.of(silences.add(NODE_2, at(10), "", ""))).isEqualTo(silences.active());
   }
 
   @Test
@@ -191,16 +191,16 @@ final class SilencesTest {
     Silences silences = Silences.open(Clock.fixed(at(0), ZoneOffset.UTC), Optional.empty());
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> silences.add(NODE_2, at(0), ""))
+        .isThrownBy(() -> silences.add(NODE_2, at(0), "", ""))
         .withMessageContaining("specify a later end");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> silences.add(NODE_2, Instant.MAX, ""))
+        .isThrownBy(() -> silences.add(NODE_2, Instant.MAX, "", ""))
         .withMessageContaining("at most a year");
     for (int i = 0; i < Silences.MAX_SILENCES; i++) {
-      var unused = silences.add(NODE_2, at(1), "");
+      var unused = silences.add(NODE_2, at(1), "", "");
     }
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> silences.add(NODE_2, at(1), ""))
+        .isThrownBy(() -> silences.add(NODE_2, at(1), "", ""))
         .withMessageContaining("remove some");
   }
 
@@ -216,10 +216,10 @@ final class SilencesTest {
     List<Finding> findings =
         List.of(new Finding(1, report, 0, FindingState.FIRING, 1, none, List.of()));
 
-    var unused = openAt(10).add(NODE_2, at(1_000), "");
+    var unused = openAt(10).add(NODE_2, at(1_000), "", "");
     assertThat(openAt(20).silencedBy(findings)).isEmpty();
 
-    unused = openAt(10).add(new FindingMatcher("", "node-3", ""), at(1_000), "");
+    unused = openAt(10).add(new FindingMatcher("", "node-3", ""), at(1_000), "", "");
     assertThat(openAt(20).silencedBy(findings)).containsOnlyKeys(1L);
   }
 }

@@ -68,7 +68,7 @@ final class ColumnScanPlanTest {
   void matchesTheResultOfTraces(String query) {
     MetricsQuery parsed = MetricsQuery.parse(query);
     MetricsEvaluator ofColumns = parsed.over(GRID, LIMITS);
-    ofColumns.evaluate(source, () -> true);
+    ofColumns.evaluate(GRID.range(), source, () -> true);
     assertThat(source.scans()).isZero();
     assertThat(source.observations()).isPositive();
     assertThat(ofColumns.result()).isEqualTo(ofTraces(parsed));
@@ -90,7 +90,7 @@ final class ColumnScanPlanTest {
   void readsTracesIfColumnsDoNotSuffice(String query) {
     MetricsQuery parsed = MetricsQuery.parse(query);
     MetricsEvaluator run = parsed.over(GRID, LIMITS);
-    run.evaluate(source, () -> true);
+    run.evaluate(GRID.range(), source, () -> true);
     assertThat(source.scans()).isEqualTo(1);
     assertThat(run.result()).isEqualTo(ofTraces(parsed));
   }

@@ -133,7 +133,7 @@ final class RollupPlanTest {
     MetricsEvaluator run =
         MetricsQuery.parse("{ status = error } | rate() by (name)")
             .over(GRID, new SeriesLimits(1_000, 20));
-    run.evaluate(source, () -> true);
+    run.evaluate(GRID.range(), source, () -> true);
     List<Series.Exemplar> exemplars =
         run.result().series().stream().flatMap(each -> each.exemplars().stream()).toList();
     assertThat(exemplars).hasSizeBetween(15, 20);
@@ -157,7 +157,7 @@ final class RollupPlanTest {
   private void assertSame(String query, TimeGrid grid) {
     MetricsQuery parsed = MetricsQuery.parse(query);
     MetricsEvaluator ofSums = parsed.over(grid, NO_EXEMPLARS);
-    ofSums.evaluate(source, () -> true);
+    ofSums.evaluate(grid.range(), source, () -> true);
     MetricsEvaluator ofTraces = parsed.over(grid, NO_EXEMPLARS);
     QueryService.of(store).scan(TimeRange.ALWAYS, SpanPredicate.anything(), ofTraces);
     assertAlike(ofSums.result(), ofTraces.result());
