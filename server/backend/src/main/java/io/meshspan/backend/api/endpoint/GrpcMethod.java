@@ -62,13 +62,21 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
   }
 
   /** The responses to a call. */
-  public interface Responses extends QueryClient {
+  public record Responses(GrpcStreamingResponse stream, StoreWarnings warnings)
+      implements QueryClient {
     /**
      * Sends a message and waits until the client has read it.
      *
      * @return whether the client still waits for more
      */
-    boolean send(MessageLite response);
+    public boolean send(MessageLite response) {
+      return stream.send(response.toByteArray());
+    }
+
+    @Override
+    public boolean isActive() {
+      return stream.isOpen();
+    }
   }
 
   @Override
@@ -108,24 +116,11 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
   private void handle(Q request, GrpcStreamingResponse stream, ServiceRequestContext context) {
     StoreWarnings warnings = new StoreWarnings();
     try {
-      handler.handle(request, new StreamedResponses(stream, warnings));
+      handler.handle(request, new Responses(stream, warnings));
       stream.end(WarningHeaders.of(warnings.list()));
     } catch (IOException | RuntimeException e) {
       ApiError error = ApiError.of(e, context, warnings);
       stream.fail(error.code(), error.message(), WarningHeaders.of(warnings.list()));
-    }
-  }
-
-  private record StreamedResponses(GrpcStreamingResponse stream, StoreWarnings warnings)
-      implements Responses {
-    @Override
-    public boolean send(MessageLite response) {
-      return stream.send(response.toByteArray());
-    }
-
-    @Override
-    public boolean isActive() {
-      return stream.isOpen();
     }
   }
 }
