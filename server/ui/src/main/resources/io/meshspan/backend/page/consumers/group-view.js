@@ -6,7 +6,7 @@ import {nodeLink} from '../charts/tables.js';
 import {groupsOf, lagText, lagTime} from '../model/consumers.js';
 import {figure, isStale} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
-import {loadedFrom} from '../protocols/sources.js';
+import {loadedClusters} from '../protocols/sources.js';
 import {groupState, topicLinks} from './consumer-tables.js';
 import {load, panels} from './lag-panels.js';
 import {pathTo, servicePath} from '../model/route.js';
@@ -30,12 +30,7 @@ const PAGE = {
     {
       async load(_, scope, signal) {
         const answer = await api.within('topics', {}, scope, signal);
-        return {
-          clients: loadedFrom(
-            answer.clusters.map((/** @type {any} */ each) => ({...each, node: ''})),
-            answer,
-          ),
-        };
+        return {clients: loadedClusters(answer.clusters, answer)};
       },
       refreshMillis: CLIENTS_MILLIS,
     },

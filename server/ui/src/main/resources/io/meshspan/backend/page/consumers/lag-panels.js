@@ -9,7 +9,7 @@ import {groupsOf, lagTime, laneNames, memberText} from '../model/consumers.js';
 import {isOpenAt} from '../model/protocols.js';
 import {tracePath} from '../model/route.js';
 import {counted, millis} from '../model/sums.js';
-import {loadedFrom} from '../protocols/sources.js';
+import {loadedClusters} from '../protocols/sources.js';
 import {changeTable, groupTable, memberTable, partitionTable, stateOf} from './consumer-tables.js';
 
 /**
@@ -29,12 +29,7 @@ export const parameters = {name: '', filter: '', rows: ''};
 export async function load({name, filter}, scope, signal) {
   const answer = await api.within('consumers', {group: name, filter}, scope, signal);
   const clusters = /** @type {Cluster[]} */ (answer.clusters).filter(cluster => !name || cluster.group);
-  return {
-    clusters: loadedFrom(
-      clusters.map(cluster => ({...cluster, node: ''})),
-      answer,
-    ),
-  };
+  return {clusters: loadedClusters(clusters, answer)};
 }
 
 const source = 'clusters';

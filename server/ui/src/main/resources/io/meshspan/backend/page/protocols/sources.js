@@ -31,6 +31,12 @@ export const loaderOf = (sources, filter) => async (scope, signal) => {
 /** The items of an answer, and how complete they are. @param {Loaded['items']} items @param {any} answer */
 export const loadedFrom = (items, {readFromUnixNano}) => ({items, readFrom: millis(readFromUnixNano ?? '0')});
 
+/** The same for items that are about a whole cluster. @param {any[]} items @param {any} answer */
+export function loadedClusters(items, answer) {
+  const located = items.map(each => ({...each, node: ''}));
+  return loadedFrom(located, answer);
+}
+
 /** @param {Source} source @param {api.Scope} scope @param {AbortSignal} signal */
 async function load(source, scope, signal) {
   if ('service' in source) {
@@ -45,10 +51,7 @@ async function load(source, scope, signal) {
   }
   if ('family' in source) {
     const answer = await api.within('groups', source, scope, signal);
-    return loadedFrom(
-      answer.groups.map((/** @type {any} */ group) => ({...group, node: ''})),
-      answer,
-    );
+    return loadedClusters(answer.groups, answer);
   }
   if ('q' in source) {
     const {q, limit, filter, lookbackMillis = 0} = source;

@@ -7,7 +7,7 @@ import {topicPath} from '../model/consumers.js';
 import {figure, isStale, sum} from '../model/sums.js';
 import {affects, labelOf} from '../model/topics.js';
 import {panelPage} from '../protocols/panel-page.js';
-import {loadedFrom} from '../protocols/sources.js';
+import {loadedClusters} from '../protocols/sources.js';
 import {maxLag, partitionTable, producerTable, readerTable} from './topic-tables.js';
 import {pathTo} from '../model/route.js';
 
@@ -20,9 +20,6 @@ import {pathTo} from '../model/route.js';
 
 const CLIENTS_MILLIS = 10_000;
 
-/** @param {{clusters: any[]}} answer */
-const clustersOf = ({clusters}) => clusters.map(each => ({...each, node: ''}));
-
 /** @type {import('../protocols/panel-page.js').Page} */
 const PAGE = {
   path: '/topic',
@@ -33,12 +30,8 @@ const PAGE = {
     {
       async load({name}, scope, signal) {
         const answer = name ? await api.within('topic', {name}, scope, signal) : {clusters: []};
-        return {
-          topics: loadedFrom(
-            clustersOf(answer).filter(cluster => cluster.topics.length > 0),
-            answer,
-          ),
-        };
+        const clusters = /** @type {Cluster[]} */ (answer.clusters).filter(cluster => cluster.topics.length > 0);
+        return {topics: loadedClusters(clusters, answer)};
       },
       panels: (/** @type {Items} */ {topics: [cluster] = []}, selection) =>
         cluster
@@ -61,7 +54,7 @@ const PAGE = {
     {
       async load(_, scope, signal) {
         const answer = await api.within('topics', {}, scope, signal);
-        return {clients: loadedFrom(clustersOf(answer), answer)};
+        return {clients: loadedClusters(answer.clusters, answer)};
       },
       panels: (/** @type {Items} */ {topics: [cluster] = [], clients: [clients] = []}) =>
         cluster

@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import {pathTo} from '../model/route.js';
 import {figure, isStale, sum} from '../model/sums.js';
 import {panelPage} from '../protocols/panel-page.js';
-import {loadedFrom} from '../protocols/sources.js';
+import {loadedClusters} from '../protocols/sources.js';
 import {topicTable} from './topic-tables.js';
 
 /** @typedef {{topics: import('../model/topics.js').Cluster[]}} Items */
@@ -19,12 +19,7 @@ const PAGE = {
     {
       async load({filter}, scope, signal) {
         const answer = await api.within('topic', {filter}, scope, signal);
-        return {
-          topics: loadedFrom(
-            answer.clusters.map((/** @type {any} */ each) => ({...each, node: ''})),
-            answer,
-          ),
-        };
+        return {topics: loadedClusters(answer.clusters, answer)};
       },
       panels: (/** @type {Items} */ {topics: [cluster]}, selection) => [
         {
