@@ -65,8 +65,6 @@ public final class TracedModule extends InstrumentationModule {
   /** Inlined around the method. */
   @SuppressWarnings("unused") // used by the agent
   public static final class CallAdvice {
-    private CallAdvice() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     public static Object onEnter(
         @Advice.Origin Method method, @Advice.AllArguments Object[] arguments) {

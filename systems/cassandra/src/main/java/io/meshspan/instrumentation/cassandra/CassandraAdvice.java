@@ -7,8 +7,6 @@ final class CassandraAdvice {
   private CassandraAdvice() {}
 
   static final class GossipRound {
-    private GossipRound() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       CassandraHooks.onGossipRound();
@@ -16,8 +14,6 @@ final class CassandraAdvice {
   }
 
   static final class MarkDead {
-    private MarkDead() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object address) {
       CassandraHooks.onMarkedDown(address);
@@ -25,8 +21,6 @@ final class CassandraAdvice {
   }
 
   static final class GossipMessage {
-    private GossipMessage() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object message) {
       CassandraHooks.onGossip(message);
@@ -34,8 +28,6 @@ final class CassandraAdvice {
   }
 
   static final class Sync {
-    private Sync() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       CassandraHooks.onSyncStart();
@@ -48,8 +40,6 @@ final class CassandraAdvice {
   }
 
   static final class CommitError {
-    private CommitError() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(1) Throwable error) {
       CassandraHooks.onCommitLogError(error);
@@ -57,8 +47,6 @@ final class CassandraAdvice {
   }
 
   static final class DiskError {
-    private DiskError() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Throwable error) {
       CassandraHooks.onDiskError(error);
@@ -66,8 +54,6 @@ final class CassandraAdvice {
   }
 
   static final class Cql {
-    private Cql() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(1) Object request) {
       CassandraHooks.onRequest(request);
@@ -75,8 +61,6 @@ final class CassandraAdvice {
   }
 
   static final class Read {
-    private Read() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object command) {
       CassandraHooks.onRead(command);
@@ -84,8 +68,6 @@ final class CassandraAdvice {
   }
 
   static final class Write {
-    private Write() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object update) {
       CassandraHooks.onWrite(update);
@@ -93,8 +75,6 @@ final class CassandraAdvice {
   }
 
   static final class PartitionEnd {
-    private PartitionEnd() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.This Object writer,

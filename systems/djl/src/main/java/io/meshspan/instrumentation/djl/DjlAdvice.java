@@ -13,8 +13,6 @@ final class DjlAdvice {
   private DjlAdvice() {}
 
   static final class Load {
-    private Load() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter() {
       return DjlHooks.loadStarted();
@@ -31,8 +29,6 @@ final class DjlAdvice {
   }
 
   static final class Predict {
-    private Predict() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(
         @Advice.FieldValue("model") Model model, @Advice.Argument(0) List<?> inputs) {
@@ -46,8 +42,6 @@ final class DjlAdvice {
   }
 
   static final class Forward {
-    private Forward() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(1) NDList tensors) {
       DjlHooks.inputTranslated(tensors);
@@ -55,8 +49,6 @@ final class DjlAdvice {
   }
 
   static final class NewTrainer {
-    private NewTrainer() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.This Trainer trainer, @Advice.FieldValue("listeners") List<?> listeners) {
@@ -65,8 +57,6 @@ final class DjlAdvice {
   }
 
   static final class CloseTrainer {
-    private CloseTrainer() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Trainer trainer) {
       DjlHooks.listener().onTrainingEnd(trainer);
@@ -74,8 +64,6 @@ final class DjlAdvice {
   }
 
   static final class TrainingBatch {
-    private TrainingBatch() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Trainer trainer, @Advice.Argument(1) BatchData batch) {
       DjlHooks.listener().onTrainingBatch(trainer, batch);
@@ -83,8 +71,6 @@ final class DjlAdvice {
   }
 
   static final class ValidationBatch {
-    private ValidationBatch() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Trainer trainer, @Advice.Argument(1) BatchData batch) {
       DjlHooks.listener().onValidationBatch(trainer, batch);
@@ -92,8 +78,6 @@ final class DjlAdvice {
   }
 
   static final class Epoch {
-    private Epoch() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Trainer trainer) {
       DjlHooks.listener().onEpoch(trainer);

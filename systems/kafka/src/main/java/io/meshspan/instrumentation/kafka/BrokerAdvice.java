@@ -8,8 +8,6 @@ final class BrokerAdvice {
   private BrokerAdvice() {}
 
   static final class LeaderAppend {
-    private LeaderAppend() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -23,8 +21,6 @@ final class BrokerAdvice {
   }
 
   static final class FollowerAppend {
-    private FollowerAppend() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -48,8 +44,6 @@ final class BrokerAdvice {
    * of the in-sync set.
    */
   static final class Progress {
-    private Progress() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object partition) {
       KafkaHooks.onProgress(partition);
@@ -58,8 +52,6 @@ final class BrokerAdvice {
 
   /** Runs on leaders and followers, so a new leader knows how its log ends. */
   static final class ProducerBatch {
-    private ProducerBatch() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.This Object append,
@@ -73,8 +65,6 @@ final class BrokerAdvice {
   }
 
   static final class Marker {
-    private Marker() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.This Object append,
@@ -85,8 +75,6 @@ final class BrokerAdvice {
   }
 
   static final class Write {
-    private Write() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -99,8 +87,6 @@ final class BrokerAdvice {
   }
 
   static final class Read {
-    private Read() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -113,8 +99,6 @@ final class BrokerAdvice {
   }
 
   static final class Flush {
-    private Flush() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -128,8 +112,6 @@ final class BrokerAdvice {
 
   /** Kafka calls this method every five seconds, so an attach finds the manager too. */
   static final class Checkpoint {
-    private Checkpoint() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object replicaManager) {
       KafkaHooks.onReplicaManager(replicaManager);
@@ -137,8 +119,6 @@ final class BrokerAdvice {
   }
 
   static final class DirectoryFailure {
-    private DirectoryFailure() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.Argument(0) String directory, @Advice.Argument(2) IOException failure) {
@@ -147,8 +127,6 @@ final class BrokerAdvice {
   }
 
   static final class OpenTls {
-    private OpenTls() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object factory) {
       KafkaHooks.onTlsConnection(factory);
@@ -156,8 +134,6 @@ final class BrokerAdvice {
   }
 
   static final class CloseTls {
-    private CloseTls() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object factory) {
       KafkaHooks.onTlsClosed(factory);
@@ -165,8 +141,6 @@ final class BrokerAdvice {
   }
 
   static final class Fetch {
-    private Fetch() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object sender, @Advice.Argument(0) Object request) {
       KafkaHooks.onFetch(sender, request);
@@ -179,8 +153,6 @@ final class BrokerAdvice {
   }
 
   static final class ServeFetch {
-    private ServeFetch() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object parameters) {
       KafkaHooks.onFetchReceived(parameters);
@@ -188,8 +160,6 @@ final class BrokerAdvice {
   }
 
   static final class StopFetching {
-    private StopFetching() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object sender) {
       KafkaHooks.onFetcherClosed(sender);
@@ -197,8 +167,6 @@ final class BrokerAdvice {
   }
 
   static final class Disconnect {
-    private Disconnect() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.Argument(1) String nodeId,

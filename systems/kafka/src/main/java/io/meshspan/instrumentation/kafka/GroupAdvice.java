@@ -9,8 +9,6 @@ final class GroupAdvice {
 
   /** Kafka calls this method twice a second, so an attach finds the coordinators too. */
   static final class Publish {
-    private Publish() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object publisher, @Advice.Argument(1) Object image) {
       KafkaHooks.onBrokerMetadata(publisher, image);
@@ -19,8 +17,6 @@ final class GroupAdvice {
 
   /** A member that is loaded from the log awaits no response. */
   static final class Add {
-    private Add() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.This Object group,
@@ -33,8 +29,6 @@ final class GroupAdvice {
   }
 
   static final class Heartbeat {
-    private Heartbeat() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object context, @Advice.Argument(1) Object request) {
       KafkaHooks.onMemberHeartbeat(context, request);
@@ -43,8 +37,6 @@ final class GroupAdvice {
 
   /** The restart of a static member takes another path, and starts no rebalance. */
   static final class Update {
-    private Update() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(1) Object group, @Advice.Argument(2) Object member) {
       KafkaHooks.onMemberUpdate(group, member);
@@ -52,8 +44,6 @@ final class GroupAdvice {
   }
 
   static final class OldUpdate {
-    private OldUpdate() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object group, @Advice.Argument(1) Object member) {
       KafkaHooks.onMemberUpdate(group, member);
@@ -62,8 +52,6 @@ final class GroupAdvice {
 
   /** A response that is ready at once only asks the client to repeat the join with an ID. */
   static final class ClassicJoin {
-    private ClassicJoin() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.Argument(0) Object group,
@@ -78,8 +66,6 @@ final class GroupAdvice {
 
   /** Kafka 3.9 has a further argument before the request. */
   static final class ClassicLeave {
-    private ClassicLeave() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.AllArguments Object[] arguments) {
       KafkaHooks.onClassicLeave(arguments[0], arguments[arguments.length - 1]);
@@ -87,8 +73,6 @@ final class GroupAdvice {
   }
 
   static final class Reason {
-    private Reason() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(2) String reason) {
       KafkaHooks.onRemovalBegins(reason);
@@ -101,8 +85,6 @@ final class GroupAdvice {
   }
 
   static final class Leave {
-    private Leave() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       KafkaHooks.onRemovalBegins(null);
@@ -115,8 +97,6 @@ final class GroupAdvice {
   }
 
   static final class Remove {
-    private Remove() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object group, @Advice.Argument(0) String memberId) {
       KafkaHooks.onMemberRemoval(group, memberId);
@@ -124,8 +104,6 @@ final class GroupAdvice {
   }
 
   static final class Fence {
-    private Fence() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object group, @Advice.Argument(1) Object member) {
       KafkaHooks.onMemberRemoval(group, member);

@@ -7,8 +7,6 @@ final class QuorumAdvice {
   private QuorumAdvice() {}
 
   static final class Configure {
-    private Configure() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Return Object settings) {
       KafkaHooks.onConfigured(settings);
@@ -17,8 +15,6 @@ final class QuorumAdvice {
 
   /** On entry, because a broker that migrates from ZooKeeper starts a Raft client in there. */
   static final class StartWithZooKeeper {
-    private StartWithZooKeeper() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       KafkaHooks.onStartWithZooKeeper();
@@ -26,8 +22,6 @@ final class QuorumAdvice {
   }
 
   static final class Poll {
-    private Poll() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object client) {
       KafkaHooks.onPoll(client);
@@ -35,8 +29,6 @@ final class QuorumAdvice {
   }
 
   static final class Transition {
-    private Transition() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit() {
       KafkaHooks.onTransition();
@@ -44,8 +36,6 @@ final class QuorumAdvice {
   }
 
   static final class Grant {
-    private Grant() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) int voterId) {
       KafkaHooks.onVote(voterId, true);
@@ -53,8 +43,6 @@ final class QuorumAdvice {
   }
 
   static final class Reject {
-    private Reject() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) int voterId) {
       KafkaHooks.onVote(voterId, false);
@@ -62,8 +50,6 @@ final class QuorumAdvice {
   }
 
   static final class Propose {
-    private Propose() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -76,8 +62,6 @@ final class QuorumAdvice {
   }
 
   static final class Store {
-    private Store() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();
@@ -90,8 +74,6 @@ final class QuorumAdvice {
   }
 
   static final class Acknowledge {
-    private Acknowledge() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object replica, @Advice.Argument(2) Object offset) {
       KafkaHooks.onAcknowledged(replica, offset);
@@ -99,8 +81,6 @@ final class QuorumAdvice {
   }
 
   static final class Commit {
-    private Commit() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       KafkaHooks.onCommitted();
@@ -108,8 +88,6 @@ final class QuorumAdvice {
   }
 
   static final class Response {
-    private Response() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object response) {
       KafkaHooks.onQuorumResponse(response);
@@ -117,8 +95,6 @@ final class QuorumAdvice {
   }
 
   static final class Publish {
-    private Publish() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object loader, @Advice.Argument(1) Object image) {
       KafkaHooks.onMetadata(loader, image);

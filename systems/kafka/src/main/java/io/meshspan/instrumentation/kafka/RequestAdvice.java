@@ -50,8 +50,6 @@ final class RequestAdvice {
   }
 
   static final class LoginStep {
-    private LoginStep() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
     static void onExit(@Advice.This Object authenticator, @Advice.Thrown Throwable failure) {
       KafkaHooks.onLoginStep(authenticator, failure);
@@ -59,8 +57,6 @@ final class RequestAdvice {
   }
 
   static final class LoginRefusal {
-    private LoginRefusal() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object context) {
       KafkaHooks.onLoginRefusal(context);
@@ -68,8 +64,6 @@ final class RequestAdvice {
   }
 
   static final class ScramCheck {
-    private ScramCheck() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object server) {
       KafkaHooks.onScramCheck(server);
@@ -77,8 +71,6 @@ final class RequestAdvice {
   }
 
   static final class PlainCheck {
-    private PlainCheck() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object handler, @Advice.Argument(0) String user) {
       KafkaHooks.onPlainCheck(handler, user);
@@ -86,8 +78,6 @@ final class RequestAdvice {
   }
 
   static final class Enqueue {
-    private Enqueue() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object channel, @Advice.Argument(0) Object request) {
       KafkaHooks.onEnqueue(channel, request);
@@ -95,8 +85,6 @@ final class RequestAdvice {
   }
 
   static final class MarkError {
-    private MarkError() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object error) {
       KafkaHooks.onErrorMarked(error);
@@ -104,8 +92,6 @@ final class RequestAdvice {
   }
 
   static final class Respond {
-    private Respond() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object request, @Advice.Argument(1) Object response) {
       KafkaHooks.onResponse(request, response);
@@ -113,8 +99,6 @@ final class RequestAdvice {
   }
 
   static final class Close {
-    private Close() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object request, @Advice.Argument(1) Map<?, ?> errors) {
       KafkaHooks.onClientClosed(request, errors);
@@ -122,8 +106,6 @@ final class RequestAdvice {
   }
 
   static final class Admit {
-    private Admit() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
     static void onExit(
         @Advice.Argument(0) Object listener,
@@ -134,8 +116,6 @@ final class RequestAdvice {
   }
 
   static final class FindSlot {
-    private FindSlot() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object listener, @Advice.Return boolean isAvailable) {
       if (!isAvailable) {
@@ -145,8 +125,6 @@ final class RequestAdvice {
   }
 
   static final class Throttle {
-    private Throttle() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.This Object helper,
@@ -160,8 +138,6 @@ final class RequestAdvice {
   }
 
   static final class Append {
-    private Append() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class, onThrowable = Throwable.class)
     static void onExit(
         @Advice.This Object partition,

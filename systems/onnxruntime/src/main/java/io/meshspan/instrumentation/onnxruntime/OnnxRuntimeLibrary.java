@@ -46,8 +46,6 @@ public final class OnnxRuntimeLibrary implements LibraryHooks {
   }
 
   static final class Load {
-    private Load() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter() {
       return OnnxRuntimeHooks.loadStarted();
@@ -64,8 +62,6 @@ public final class OnnxRuntimeLibrary implements LibraryHooks {
   }
 
   static final class Run {
-    private Run() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(@Advice.This Object session, @Advice.Argument(0) Map<?, ?> inputs) {
       return OnnxRuntimeHooks.runStarted(session, inputs);

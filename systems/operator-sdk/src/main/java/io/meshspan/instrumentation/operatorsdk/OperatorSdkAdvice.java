@@ -7,8 +7,6 @@ final class OperatorSdkAdvice {
   private OperatorSdkAdvice() {}
 
   static final class DependentEvent {
-    private DependentEvent() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object resource) {
       OperatorSdkHooks.dependentChanged(resource);
@@ -21,8 +19,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class TimerEvent {
-    private TimerEvent() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       OperatorSdkHooks.timerFired();
@@ -35,8 +31,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class HandleEvent {
-    private HandleEvent() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object processor, @Advice.Argument(0) Object event) {
       OperatorSdkHooks.eventReceived(processor, event);
@@ -44,8 +38,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class Delete {
-    private Delete() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object processor, @Advice.Argument(0) Object id) {
       OperatorSdkHooks.deleted(processor, id);
@@ -53,8 +45,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class Stop {
-    private Stop() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object processor) {
       OperatorSdkHooks.stopped(processor);
@@ -62,8 +52,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class Submit {
-    private Submit() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Argument(0) Object processor, @Advice.Argument(1) Object id) {
       OperatorSdkHooks.submitted(processor, id);
@@ -71,8 +59,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class Reconcile {
-    private Reconcile() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object dispatcher, @Advice.Argument(0) Object scope) {
       OperatorSdkHooks.reconciling(dispatcher, scope);
@@ -85,8 +71,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class HandleError {
-    private HandleError() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(3) Exception error) {
       OperatorSdkHooks.reconcilerThrew(error);
@@ -94,8 +78,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class CreateStep {
-    private CreateStep() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object step) {
       OperatorSdkHooks.stepCreated(step);
@@ -103,8 +85,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class RunStep {
-    private RunStep() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static boolean onEnter(@Advice.This Object step) {
       return OperatorSdkHooks.stepStarted(step);
@@ -119,8 +99,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class Request {
-    private Request() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(@Advice.Argument(0) Object builder) {
       return OperatorSdkHooks.requesting(builder);
@@ -136,8 +114,6 @@ final class OperatorSdkAdvice {
   }
 
   static final class ListRequest {
-    private ListRequest() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(@Advice.This Object operation) {
       return OperatorSdkHooks.listing(operation);

@@ -13,8 +13,6 @@ final class Web3jAdvice {
   private Web3jAdvice() {}
 
   static final class Send {
-    private Send() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(@Advice.This Web3jService service, @Advice.Argument(0) Object request) {
       return Web3jHooks.sending(service, request);
@@ -30,8 +28,6 @@ final class Web3jAdvice {
   }
 
   static final class Transact {
-    private Transact() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Consumer<Throwable> onEnter(
         @Advice.This Contract contract, @Advice.Argument(0) Function function) {
@@ -45,8 +41,6 @@ final class Web3jAdvice {
   }
 
   static final class Deploy {
-    private Deploy() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Consumer<Throwable> onEnter(@Advice.Argument(0) Contract contract) {
       return Web3jHooks.transacting(contract, null);
@@ -59,8 +53,6 @@ final class Web3jAdvice {
   }
 
   static final class Read {
-    private Read() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Consumer<Throwable> onEnter(
         @Advice.This Contract contract, @Advice.Argument(0) Function function) {
@@ -74,8 +66,6 @@ final class Web3jAdvice {
   }
 
   static final class SignAndSend {
-    private SignAndSend() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Consumer<Throwable> onEnter(@Advice.This TransactionManager manager) {
       return Web3jHooks.signing(manager);
@@ -88,8 +78,6 @@ final class Web3jAdvice {
   }
 
   static final class RunAsync {
-    private RunAsync() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     @SuppressWarnings("UnusedVariable") // assigns the argument
     static void onEnter(@Advice.Argument(value = 0, readOnly = false) Callable<?> task) {
@@ -98,8 +86,6 @@ final class Web3jAdvice {
   }
 
   static final class HasAgent {
-    private HasAgent() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     @SuppressWarnings("UnusedVariable") // assigns the result
     static void onExit(@Advice.Return(readOnly = false) boolean hasAgent) {

@@ -8,8 +8,6 @@ final class ZooKeeperAdvice {
   private ZooKeeperAdvice() {}
 
   static final class Startup {
-    private Startup() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object server) {
       ZooKeeperHooks.onServer(server);
@@ -17,8 +15,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Configure {
-    private Configure() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) long id) {
       ZooKeeperHooks.onConfigured(id);
@@ -26,8 +22,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class ZabState {
-    private ZabState() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object peer, @Advice.Argument(0) Object state) {
       ZooKeeperHooks.onZabState(peer, state);
@@ -35,8 +29,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Shutdown {
-    private Shutdown() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.FieldValue("self") Object peer) {
       ZooKeeperHooks.onRoleEnding(peer);
@@ -44,8 +36,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class SyncMode {
-    private SyncMode() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This Object peer, @Advice.Argument(0) Object mode) {
       ZooKeeperHooks.onSyncMode(peer, mode);
@@ -53,8 +43,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class LeaderChosen {
-    private LeaderChosen() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("self") Object peer,
@@ -65,8 +53,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class ElectionMessage {
-    private ElectionMessage() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.FieldValue("self") Object peer, @Advice.Return Object message) {
       ZooKeeperHooks.onElectionMessage(peer, message);
@@ -74,8 +60,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class ReadPacket {
-    private ReadPacket() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.FieldValue("self") Object peer) {
       ZooKeeperHooks.onLeaderPacket(peer);
@@ -83,8 +67,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Ping {
-    private Ping() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("learnerMaster") Object master, @Advice.This Object handler) {
@@ -93,8 +75,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Propose {
-    private Propose() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("self") Object peer, @Advice.Argument(0) Object request) {
@@ -103,8 +83,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Acknowledgement {
-    private Acknowledgement() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("self") Object peer,
@@ -115,8 +93,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Commit {
-    private Commit() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.FieldValue("self") Object peer, @Advice.Argument(0) long zxid) {
       ZooKeeperHooks.onCommitted(peer, zxid);
@@ -124,8 +100,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Log {
-    private Log() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("zks") Object server, @Advice.Argument(0) Object request) {
@@ -134,8 +108,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class SendAcknowledgement {
-    private SendAcknowledgement() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.Argument(0) Object request) {
       ZooKeeperHooks.onStored(request);
@@ -143,8 +115,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Answer {
-    private Answer() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.This Object connection,
@@ -156,8 +126,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Reply {
-    private Reply() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object connection, @Advice.Argument(0) Object header) {
       ZooKeeperHooks.onReply(connection, header);
@@ -165,8 +133,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Admit {
-    private Admit() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.This Object factory,
@@ -177,8 +143,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Expire {
-    private Expire() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This Object server) {
       ZooKeeperHooks.onSessionExpiring(server);
@@ -186,8 +150,6 @@ final class ZooKeeperAdvice {
   }
 
   static final class Flush {
-    private Flush() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static long onEnter() {
       return System.nanoTime();

@@ -37,8 +37,6 @@ public final class PekkoLibrary implements LibraryHooks {
   }
 
   static final class Start {
-    private Start() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This ExtendedActorSystem system) {
       PekkoHooks.onStarted(system);

@@ -33,8 +33,6 @@ public final class RatisClientLibrary extends RatisLibrary {
   }
 
   static final class Send {
-    private Send() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static Object onEnter(
         @Advice.FieldValue("client") RaftClient client,
@@ -53,8 +51,6 @@ public final class RatisClientLibrary extends RatisLibrary {
   }
 
   static final class CreateCallId {
-    private CreateCallId() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.Return long callId) {
       RatisClientHooks.callIdCreated(callId);
@@ -62,8 +58,6 @@ public final class RatisClientLibrary extends RatisLibrary {
   }
 
   static final class SendByLibrary {
-    private SendByLibrary() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter() {
       RatisClientHooks.libraryEntered();

@@ -42,8 +42,6 @@ public final class RatisEnvelopeLibrary extends RatisLibrary {
 
   @SuppressWarnings("UnusedVariable") // the assignment replaces the argument
   static final class First {
-    private First() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.Argument(value = 0, readOnly = false, typing = Assigner.Typing.DYNAMIC)
@@ -54,8 +52,6 @@ public final class RatisEnvelopeLibrary extends RatisLibrary {
 
   @SuppressWarnings("UnusedVariable") // the assignment replaces the argument
   static final class Second {
-    private Second() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.Argument(value = 1, readOnly = false, typing = Assigner.Typing.DYNAMIC)

@@ -15,8 +15,6 @@ final class ServerAdvice {
   private ServerAdvice() {}
 
   static final class Start {
-    private Start() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This RaftServer.Division division) {
       RatisServerHooks.starting(division);
@@ -24,8 +22,6 @@ final class ServerAdvice {
   }
 
   static final class Close {
-    private Close() {}
-
     @Advice.OnMethodExit(onThrowable = Throwable.class, suppress = Throwable.class)
     static void onExit(@Advice.This RaftServer.Division division) {
       RatisServerHooks.closed(division);
@@ -33,8 +29,6 @@ final class ServerAdvice {
   }
 
   static final class RequestVote {
-    private RequestVote() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static BiConsumer<Object, Throwable> onEnter(
         @Advice.Argument(0) RequestVoteRequestProto request) {
@@ -51,8 +45,6 @@ final class ServerAdvice {
   }
 
   static final class BecomeLeader {
-    private BecomeLeader() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(@Advice.This RaftServer.Division division) {
       RatisServerHooks.becameLeader(division);
@@ -60,8 +52,6 @@ final class ServerAdvice {
   }
 
   static final class LearnLeader {
-    private LearnLeader() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(@Advice.This RaftServer.Division division) {
       RatisServerHooks.leaderChanged(division);
@@ -69,8 +59,6 @@ final class ServerAdvice {
   }
 
   static final class SendEntries {
-    private SendEntries() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.FieldValue("server") RaftServer.Division division,
@@ -80,8 +68,6 @@ final class ServerAdvice {
   }
 
   static final class ReceiveResponse {
-    private ReceiveResponse() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static void onEnter(
         @Advice.FieldValue("server") RaftServer.Division division,
@@ -91,8 +77,6 @@ final class ServerAdvice {
   }
 
   static final class CompareTerm {
-    private CompareTerm() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.FieldValue("server") RaftServer.Division division,
@@ -105,8 +89,6 @@ final class ServerAdvice {
   }
 
   static final class ReceiveEntries {
-    private ReceiveEntries() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static BiConsumer<Object, Throwable> onEnter(
         @Advice.This RaftServer server, @Advice.Argument(0) AppendEntriesRequestProto request) {
@@ -123,8 +105,6 @@ final class ServerAdvice {
   }
 
   static final class Apply {
-    private Apply() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static BiConsumer<Object, Throwable> onEnter(
         @Advice.This RaftServer.Division division, @Advice.Argument(0) LogEntryProto entry) {
@@ -144,8 +124,6 @@ final class ServerAdvice {
   }
 
   static final class Flush {
-    private Flush() {}
-
     @Advice.OnMethodExit(suppress = Throwable.class)
     static void onExit(
         @Advice.FieldValue("server") RaftServer.Division division,
@@ -158,8 +136,6 @@ final class ServerAdvice {
   }
 
   static final class Submit {
-    private Submit() {}
-
     @Advice.OnMethodEnter(suppress = Throwable.class)
     static BiConsumer<Object, Throwable> onEnter(
         @Advice.This Object receiver, @Advice.Argument(0) RaftClientRequest request) {
