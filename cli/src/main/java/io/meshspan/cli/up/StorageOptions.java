@@ -32,8 +32,7 @@ public final class StorageOptions {
       paramLabel = "DIR",
       description =
           "Directory for spans and findings. Created if missing; one process at a time can use it"
-              + " (default: meshspan/PORT in $XDG_DATA_HOME, ~/.local/share, ~/Library/Application Support"
-              + " or %%LOCALAPPDATA%%).")
+              + " (default: meshspan/PORT in your user's data folder, such as $XDG_DATA_HOME).")
   private Path directory;
 
   @Option(
