@@ -91,6 +91,8 @@ final class PlantedSecretsTest {
                     "db.query.text", "{\\'name\\': \\'zq7name\\'}",
                     "db.query.parameter.0", "zq7parameter",
                     "http.request.header.x-api-key", "two zq7words",
+                    "url.query", "key=zq7key&page=2",
+                    "app.token", "zq7one zq7two",
                     "url.full", "https://app:zq7url@web/?sig=zq7sig"),
                 now - ago,
                 attributes(

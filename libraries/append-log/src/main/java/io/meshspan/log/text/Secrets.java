@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
  */
 public final class Secrets {
   private static final String PASSWORD =
-      "pass(?:word|wd|phrase)|pwd|secret|authorization|cookie"
-          + "|(?:api|access|account|private|secret|subscription)[_.-]?key(?:[_.-]?id)?";
+      "pass(?:word|wd|phrase|code)(?:_?hash|_?confirmation)?|pass(?<=(?:[_.\"']|db|store|key|require)pass)"
+          + "|pw(?<=[_.]pw|bindpw)|pwd|secret|authorization|cookie|auth\\.user\\.info|client-key-data"
+          + "|key(?<=(?:api|access|account|private|secret|subscription|signing|encryption|license|master|functions)"
+          + "[_.-]?key)(?:[_.-]?(?:id|base))?";
 
   /** These also occur in prose, and a ring or a ledger has tokens that are numbers. */
   private static final String TOKEN = "token|credentials?|signature|assertion|session[_.-]?id|jwt";
@@ -27,11 +29,21 @@ public final class Secrets {
   /** The quote may be escaped, as in JSON within JSON. */
   private static final String VALUE =
       "(?:(?<=\\\\\")[^\"\\\\\\n]++|(?<=\")(?:\\\\.|[^\"\\n])++|(?<=')[^'\\n]++"
+          + "|(?<=\\[)[^\\]\\n\"'`]++|(?<==)\\{[^{}\\n]++}|`\\w[^`\\s]*+`"
           + "|[^\\s\"'`<{(\\[?=>](?:[^\\s\"'`<&,;)\\]]|[,;)\\]](?![\\s,.;)\\]`]|$|\\w{1,40}=))*+)";
 
+  /** A name and its value may be separate fields, or an XML element and its content. */
   private static final String ASSIGNED =
-      "\\\\?[\"']? {0,9}(?:=>?|:|%3D|(?<=\\w)>) {0,9}\\[?\\\\?[\"']?+";
-  private static final String HAS_DIGIT = "(?=[^\\s\\d]{0,40}\\d)(?=[^\\sa-z]{0,40}[a-z])";
+      "\\\\?[\"']?(?:[\\s,:]{1,9}(?:\\\\?\"|rejected )?value\\\\?\"?(?: ?[=:]|(?= \\[))"
+          + "| \\w{1,9}=\"[^\"]{0,200}\">| {0,9}(?:=>?|:|%3D|(?<=\\w)>)) {0,9}\\[?\\\\?[\"']?+";
+
+  /** Excludes a failure's reason, the name of a missing secret, and a parser's token. */
+  private static final String NOT_PROSE =
+      "(?!(?<![\"'])(?:yes|no|null)\\b|[\\w.-]{1,99}[\"'] not found|(?<=: )(?:[\\w.$]{1,99}Exception\\b"
+          + "|(?:connect(?:ion)?|time(?:out|d)|read|unable|failed|invalid|expected|cannot|could|not|access"
+          + "|permission|token) (?-i:[a-z(\\d]))|(?<=(?:pected|nized) token:? ')\\D{1,12}')";
+
+  private static final String HAS_DIGIT = "(?=[^\\s\\d=]{0,40}\\d)(?=[^\\sa-z]{0,40}[a-z])";
 
   /** Most texts contain none of a rule's words, which is much quicker to find out. */
   private record Rule(List<String> words, Pattern pattern) {
@@ -53,55 +65,72 @@ public final class Secrets {
           Rule.of(
               "://,jdbc:",
               "(://[^\\s:/\\[]{0,99}:(?!\\d{0,5}(?:[/,;?)\\s…]|$))|jdbc:oracle:\\w{1,9}:\\w{1,99}/)"
-                  + "(?:[^\\s\"`]{1,300}(?=@)|[^\\s\"`…/,]{1,300}+(?=…))"),
-          Rule.of("@", "(https?://)[\\w.~%-]++(?=@)|(?<=\\w:)[^\\s:]{1,99}(?=@tcp\\()"),
+                  + "(?:(?:[^\\s\"`]{1,300}|\"[^\"]{1,99}\")(?=@)|[^\\s\"`…/,]{1,300}+(?=…))"),
+          Rule.of(
+              "@",
+              "(?<![a-z])((?:https?|rediss?|nats)://)[\\w.~%-]++(?=@)|(?<=\\w:)[^\\s:]{1,99}(?=@tcp\\()"),
+          // Chat services have their key in the path.
+          Rule.of(
+              "hook,/bot",
+              "(?=[/h])(hooks\\.slack\\.com/\\w++/|/api/webhooks/\\d++/|/webhookb2/|/bot\\d++:)[\\w/@-]++"),
           // A header's value has several words.
           Rule.of(
-              "authorization,cookie,slack",
-              "(?i)(?=[abch])((?:authorization|cookie)"
+              "authorization,cookie",
+              "(?i)(?=[ac])((?:authorization|cookie)"
                   + ASSIGNED
-                  + "|hooks\\.slack\\.com/services/)(?:[^\\s\"'`\\]]|(?<=[;,]) (?=[\\w-]{1,40}=)"
-                  + "|(?<=bearer|basic|digest|token|apikey|negotiate|sha256) |(?<==)\"[^\"\\n]*+\")++"),
+                  + ")(?:[^\\s\"'`\\]]|(?<=[;,]) (?=[\\w-]{1,40}=)"
+                  + "|(?<=bearer|basic|digest|token|apikey|negotiate|sha256) |(?<==)\"(?![\\s,\\]}])[^\"\\n]*+\")++"),
           // password=x, token: x, --password x, and password 'x'
           Rule.of(
-              "pass,pwd,secret,key,token,credential,signature,assertion,session,jwt,sig=,code=,auth=",
-              "(?i)(?=[-?&;acjpst])((?:"
+              "pass,pw,secret,key,token,credential,signature,assertion,session,jwt,sig=,code=,auth,appid=",
+              "(?i)(?=-|[acjkpst][aeiloprsuw])((?:"
                   + PASSWORD
-                  + "|[?&](?:key|sig|code|auth|pass)(?==))"
-                  + ASSIGNED
-                  + "(?!(?:yes|no|null)\\b)|(?:"
-                  + TOKEN
-                  + ")"
-                  + ASSIGNED
+                  + "|(?<=[?&]|query=)(?:key|sig|code|auth|pass|appid)(?==))"
+                  + (ASSIGNED + "|(?:" + TOKEN + ")" + ASSIGNED)
                   + "(?!(?:-?\\d++|0x\\p{XDigit}{1,40})(?![\\w-])|(?<= )(?-i:[A-Z]?[a-z]{1,12} [a-z]))"
-                  + "|(?<![\\w-])--[\\w-]{0,40}"
+                  + "|(?<![\\w-])-[\\w-]{0,40}"
                   + NAME
-                  + "(?: |\"?, ?\"?+)(?!-)|(?:pass(?:word|wd|phrase)|secret|token|api[ _-]?key)(?: is)? "
+                  + "(?: |\"?, ?\"?+)(?!-)|(?:pass(?:word|wd|phrase)|secret|token|api[ _-]?key|(?<=bind)pw)(?: is)? "
                   + "(?:[\"']|(?!0x)"
                   + HAS_DIGIT
                   + "))"
+                  + NOT_PROSE
                   + VALUE),
+          // Commands of Redis, SMTP, SQL, curl and mysql.
+          Rule.of(
+              "auth,identified,-u,mysql",
+              "(?=[AUcmu])(AUTH(?:[\"'`],? [\"'`]|\\), params[:=] ?\\[| (?:PLAIN|LOGIN|XOAUTH2) (?=\\S{12}))"
+                  + "|(?i:user \\S{1,99} identified by) (?![?'])|curl[^\\n]{0,200}? (?:-u|--user),? ['\"]?[\\w.@-]++:"
+                  + "|mysql(?:dump|admin)?,? [^\\n]{0,200}?(?<= )-p)(?:[^\\s\"'`\\],;]|[\"'`],? [\"'`])++"),
+          Rule.of(
+              "loginmodule,jaas",
+              "( user_[\\w.-]++=\"|not specified for key '(?!null'))[^\"'\\n]++"),
           // Tokens that their scheme or prefix reveals.
           Rule.of(
               "bearer,basic,eyj,akia,asia,aiza,_,glpat,xox,sk-,hvs.",
               "\\b(?:((?i:bearer|basic) )(?![A-Z]?[a-z]{1,15}\\b|[A-Z]++\\b)[\\w.~+/=-]{8,}+"
                   + "|(?:eyJ|A[KS]IA(?=[A-Z\\d]{16})|AIza|gh[pousr]_|github_pat_|glpat-|xox[abeprs]-"
                   + "|[sr]k_(?:live|test)_|sk-(?=[\\w-]{20})|whsec_|hvs\\.)[\\w.=-]{10,}+)"),
-          // With a port, or after a scheme, it is the address of a node.
+          // A node has a port, a scheme, a numbered or internal host, or a Kerberos realm.
           Rule.of(
               "@,%40",
-              "(?<![\\p{L}\\d_.+-]|://)()[\\p{L}\\d_.+-]{1,64}(?=(?:@|%40)\\p{L}?[\\p{L}\\d.-]{0,250}?"
-                  + "(?:\\.\\p{L}{2,}+(?![\\w-]|\\.\\w|:\\d)|\\p{L}…))"),
+              "(?<![\\p{L}\\d_.+-]|://(?![^\\s:]{1,99}:…@))()[\\p{L}\\d_.+-]{1,64}+(?<!\\bgit)(?=(?:@|%40)"
+                  + "(?!(?!mail|mx)[a-z][a-z\\d-]{0,60}\\d\\.[\\w-]{4,}+\\.\\w|(?<![A-Z]\\d?@)[A-Z][A-Z\\d.-]++(?![a-z]))[\\p{L}\\d.-]{0,250}?"
+                  + "(?:\\.(?!(?:local(?:domain)?|internal|svc|prod|staging)\\b)\\p{L}{2,}+(?![\\w-]|\\.\\w|:\\d)|\\p{L}…))"),
           // Databases quote the values that they reject.
           Rule.of(
               ")=(,contains (,is (",
               "(\\)=\\(|row contains \\(|key value is \\()"
                   + "(?:[^)\\n`]|\\)(?! already| is| conflicts|[.`]|$))++"),
           Rule.of(
-              "entry ',value: ',near ',invalid input",
-              "(Duplicate entry '|Incorrect \\w{1,9} value: '|to use near '"
-                  + "|invalid input (?:syntax|value) for [\\w ]{1,40}: \")"
-                  + "(?:[^'\"\\n`]|['\"](?! for | at |[\\s`;]|$))++"));
+              "entry ',value: ',value ',near '",
+              "(?=[DITct])(Duplicate entry '|(?:Incorrect \\w{1,9}|Truncated) value: '|converting the \\w{1,9} value '|to use near ')"
+                  + "(?:[^'\\n`]|`\\w++`|'(?! for | at | to |[\\n`;.]|$))++"),
+          Rule.of(
+              "invalid input,parameter",
+              "(?=[=bi])(invalid input (?:syntax|value) for [\\w ]{1,40}: \""
+                  + "|binding parameter [^\\n-]{1,40}- \\[|==> Parameters: )"
+                  + "(?:[^\"\\]\\n`]|[\"\\]](?![\\s`;]|$))++"));
 
   private static final Pattern SECRET_KEY =
       Pattern.compile("(?i)(?:" + PASSWORD + ")$|\\bdb\\.(?:query|operation)\\.parameter\\.");
@@ -112,19 +141,20 @@ public final class Secrets {
 
   private static final String QUOTED = "\"(?:\\\\.|[^\"\\n…])*+\"?";
 
-  /** SQL up to its end or a stack frame, or else the document of a MongoDB command. */
+  /** SQL up to its end or a stack frame, or a MongoDB command. A count or a quote is no table. */
   private static final Rule STATEMENT =
       Rule.of(
           "select,into,update,delete,user,role,where,values,call,exec,{",
-          "\\b(?:(?i:select\\s(?=[^;]{0,200}?(?:\\sfrom\\s|\\('))|(?:insert|merge|upsert)\\sinto\\s"
-              + "|update\\s\\S{1,99}\\sset\\s|delete\\sfrom\\s|(?:create|alter)\\s(?:user|role)\\s"
+          "(?=[{CDEIMSUVWAacdimsuw])(?:\\b(?:(?i:select\\s(?=[^;]{0,200}?(?:\\sfrom\\s(?![\\d'])|\\('))"
+              + "|(?:(?:insert|merge|upsert)\\sinto|delete\\sfrom)\\s(?!\\d|(?:\\w{1,20} )?')"
+              + "|update\\s\\S{1,99}\\sset\\s|(?:create|alter)\\s(?:user|role)\\s"
               + "|where\\s(?=[\\w.]{1,99}\\s?=))|(?:WHERE|VALUES|CALL|EXEC)\\b)(?:"
               + STRING
               + "|`\\w++`|[^;`\\n]|\\n(?!\\n|\\s{1,9}at |Caused by))*+"
               + "|(?=\\{)(?<=(?:dup key|[Qq]uery|[Ff]ilter|[Cc]ommand)[ :=]{1,3}|\\w\\(|(?=\\{ ?\"(?:find"
               + "|insert|update|delete|aggregate|count|distinct|\\$)))(\\{)(?= ?[\"']?[\\w$.]++[\"']? ?: ?[^a-z])(?:"
               + QUOTED
-              + "|[^}`\\n]|}(?= ?[}\\]]|, ?(?:\\w{1,40}: ?)?[\"'{\\[]))*+");
+              + "|[^}`\\n]|}(?= ?[}\\]]|, ?(?:\\w{1,40}: ?)?[\"'{\\[]))*+)");
 
   private static final String NAMES_AND_KEYS =
       "(\"(?:find\\w*+|insert|update|delete|aggregate|count|distinct)\" ?: ?\"\\w++\""
@@ -146,9 +176,9 @@ public final class Secrets {
   /** Prose and attributes may follow a statement, so only numbers that are operands are masked. */
   private static final Pattern IN_TEXT =
       Pattern.compile(
-          "((?<!(?i:where|and|or|on|set|not)) [a-z_]++\\.[a-z_.]++=\\d++"
+          "(?=[ '\"$\\d]|\\w')(?:( (?=[a-z_]++\\.)(?<!(?i:where|and|or|on|set|not) )[a-z_.]++=\\d++"
               + SQL_STRINGS
-              + "|(?<=[=<>] ?-?|(?i:between|and) )\\d[\\w.-]*+(?! more)|(?<=[(,] ?-?)\\d[\\w.-]*+(?= ?[,)])");
+              + "|(?<=[=<>] ?-?|(?i:between|and) )\\d[\\w.-]*+(?! more)|(?<=[(,] ?-?)\\d[\\w.-]*+(?= ?[,)]))");
 
   private static final Pattern ROW =
       Pattern.compile("(?i)\\b(?:values|in) ?\\((?:" + QUOTED + "|[^)\\n]|\\)(?=,))*+");
@@ -176,12 +206,15 @@ public final class Secrets {
 
   /** Masks the value of an attribute, whose key may show that it is a secret or a statement. */
   public static String mask(String key, String value) {
-    if (SECRET_KEY.matcher(key).find()) {
+    // A single argument of a command may be the value of the option before it.
+    if (SECRET_KEY.matcher(key).find()
+        || (key.endsWith("command_args") && !value.matches("(?s)[\\[-].*"))) {
       return "…";
     }
     // After its key, the value of a token is recognized as in any text.
     String masked = mask(key + "=" + (isStatement(key) ? withoutLiterals(value) : value));
-    return masked.startsWith(key + "=") ? masked.substring(key.length() + 1) : "…";
+    masked = masked.startsWith(key + "=") ? masked.substring(key.length() + 1) : "…";
+    return masked.equals(value) || !key.matches("(?i).*" + NAME) ? masked : "…";
   }
 
   /** Whether the attribute holds a database statement. */

@@ -32,6 +32,7 @@ final class SecretsTest {
     the password is «hunter2»
     Authorization: «Bearer abc.def» gave HTTP 401
     headers [Authorization:"«Basic YTpi»", Accept:"*/*"]
+    Authorization: «token madeup» gave HTTP 401
     Cookie: «a=b; sid=c» on web-1
     sent Bearer «abc123def456» and Basic «YWRtaW46aHVudGVy»
     https://s3.example.com/a?X-Amz-Signature=«0a1b2c»&access_token=«abcdef»&key=«k»&page=2
@@ -44,6 +45,26 @@ final class SecretsTest {
     Detail: Failing row contains («7, Anna, null»).
     Duplicate entry '«O'Hara»' for key 'users.name'
     invalid input syntax for type integer: "«Anna»"
+    for the right syntax to use near '«'Anna' AND `pw` = 'swordfish'»' at line 1
+    Truncated value: '«Anna»'. Failed when converting the nvarchar value '«Anna»' to data type int
+    binding parameter (2:VARCHAR) <- [«two words»]
+    ==> Parameters: «Anna(String), 7(Integer)»
+    SQL [ALTER USER app IDENTIFIED BY «swordfish»]; ORA-01031
+    jdbc:oracle:thin:scott/«"two words"»@//db:1521/shop
+    jdbc:sqlserver://db:1433;password=«{a;b=c}»;encrypt=true
+    redis://«swordfish»@cache:6379 and smtp://«anna»%40example.com:«swordfish»@mail:587
+    unknown command `HELLO`, with args beginning with: `3`, `AUTH`, `«default`, `swordfish»`
+    command: (AUTH), params: [«swordfish»], after AUTH PLAIN «AGFubmEAbWFkZVVw»
+    https://api.telegram.org/bot12:«madeUp/send» and https://discord.com/api/webhooks/12/«madeUp»
+    headers [Authorization:"«Basic YQ==»", Accept:"*/*"]
+    on field 'password': rejected value [«two words»]; codes [Size]
+    <property name="password" value="«swordfish»"/> {"name":"DB_PASSWORD","value":"«swordfish»"}
+    <wsse:Password Type="PasswordText">«swordfish»</wsse:Password>
+    PlainLoginModule required user_admin="«swordfish»"; not specified for key '«fish»' in JAAS config
+    DB_PASS=«swordfish» SECRET_KEY_BASE=«abc» LICENSE_KEY=«abc» basic.auth.user.info = «app:swordfish»
+    {"password":"«no more»","passwordHash":"«abc»"} password=«`swordfish`»
+    curl -u app:«swordfish» https://web; mysql -h db -p«swordfish»; keytool -storepass «swordfish»
+    Failed to select id from users where lower(name) = ? for «ANNA»@EXAMPLE.COM, «bo»@mail1.example.com
     """
         .split("\n");
   }
@@ -92,6 +113,13 @@ final class SecretsTest {
         "Cannot refresh the token: Connection refused. Bearer token is missing, Basic authentication",
         "replication.hot.token=-9223372036854775808 sessionid = 0x100000a input_tokens=17",
         "column \"x\" does not exist, where 3 of 5 (60 %) calls go to 'db-1'",
+        "anna@EXAMPLE.COM and hdfs/nn1.example.com@CORP.EXAMPLE.COM are not in the database",
+        "rabbit@mq.default.svc.cluster.local, emqx@node1.example.com, cart@shop.prod, git@example.com",
+        "Could not delete from 'orders-4', insert into queue 'a' or select one from 3 of 'b'",
+        "Cannot fetch secret: timeout after 5 s, reset password: Connection refused",
+        "No credentials: java.net.ConnectException: refused; Invalid signature: expected 3",
+        "secret \"db-login\" not found; Unexpected token: '}'; committed token count=3",
+        "compaction pass: 3, bypass=true, the job identified by name",
         "{\"error\":\"invalid_grant\",\"status\":400}",
         "trace 4bf92f3577b34da6a3ce929d0e0e4736, key=orders-4, task-1234567890123456789012345"
       })
@@ -111,6 +139,11 @@ final class SecretsTest {
     assertThat(Secrets.mask("http.request.header.x-api-key", "[abc]")).isEqualTo("…");
     assertThat(Secrets.mask("db.query.parameter.0", "Anna")).isEqualTo("…");
     assertThat(Secrets.mask("refresh_token", "abcdef")).isEqualTo("…");
+    assertThat(Secrets.mask("x-auth-token", "[\"abc\",\"def\"]")).isEqualTo("…");
+    assertThat(Secrets.mask("replication.hot.token", "-42")).isEqualTo("-42");
+    assertThat(Secrets.mask("url.query", "key=abc&page=2")).isEqualTo("key=…&page=2");
+    assertThat(Secrets.mask("process.command_args", "swordfish")).isEqualTo("…");
+    assertThat(Secrets.mask("process.command_args", "-Xmx2g")).isEqualTo("-Xmx2g");
     assertThat(Secrets.mask("user.email", "anna@example.com")).isEqualTo("…@example.com");
     assertThat(Secrets.mask("db.statement", "{\"name\": \"Anna\"}")).isEqualTo("{\"name\": ?}");
     assertThat(Secrets.mask("db.statement", "SET cart:7 Anna")).isEqualTo("SET cart:? ?");
@@ -146,6 +179,9 @@ final class SecretsTest {
         ")=(",
         "cookie:",
         "bearer ",
+        "curl -u",
+        "mysql ",
+        "AUTH' '",
         " a.a"
       })
   void theTimeIsLinear(String part) {
