@@ -10,6 +10,10 @@ import io.meshspan.api.core.TypedSpan;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -110,6 +115,16 @@ final class RedactionOnTheWireTest {
     properties.set("meshspan.redaction.key", "a secret of the whole mesh");
     List<String> hashes = HASH.matcher(sent()).results().map(MatchResult::group).toList();
     assertThat(hashes).hasSizeGreaterThan(4).containsOnly("hmac:7d8d6089c0b74175");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE"})
+  void aKeyFileWithAByteOrderMarkGivesTheSameHashes(Charset charset, @TempDir Path folder)
+      throws IOException {
+    Path key = folder.resolve("key");
+    Files.writeString(key, "\uFEFFa secret of the whole mesh\r\n", charset);
+    properties.set("meshspan.redaction.key.file", key.toString());
+    assertThat(sent()).contains("hmac:7d8d6089c0b74175");
   }
 
   @Test

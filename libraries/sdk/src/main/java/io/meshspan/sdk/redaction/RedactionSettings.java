@@ -1,11 +1,11 @@
 package io.meshspan.sdk.redaction;
 
 import io.meshspan.api.core.TypedSpan;
+import io.meshspan.log.text.TextFile;
 import io.meshspan.sdk.settings.Settings;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +101,7 @@ final class RedactionSettings {
   /** Without the line break that editors append. */
   private static String read(Path file) {
     try {
-      return Files.readString(file).strip();
+      return TextFile.read(file).strip();
     } catch (IOException e) {
       throw new ConfigurationException(
           String.format(
