@@ -57,8 +57,8 @@ public final class YamlMap {
       }
       problems.add(
           locate(file, root.flatMap(Node::getStartMark)),
-          "expected \"" + keys.get(0) + ":\"",
-          "begin with that, and put a space after each colon");
+          "expected \"" + keys.get(0) + (keys.size() > 1 ? ":\" or another key" : ":\""),
+          "write \"key: value\", with a space after the colon");
     } catch (YamlText.InvalidException e) {
       problems.add(new Location(file, e.line, e.column), e.getMessage(), e.advice);
     }

@@ -74,7 +74,7 @@ final class SettingsParserTest {
       quoteCharacter = '`',
       textBlock =
           """
-          min-silence 30s                     | line 2: expected "ignore-kinds:"; begin with that, and put a space after each colon
+          min-silence 30s                     | line 2: expected "ignore-kinds:" or another key; write "key: value", with a space after the colon
           min-silence = 30s                   | line 2: expected "ignore-kinds:"
           threshold: 3                        | line 2: unknown key "threshold"; use one of ignore-kinds,
           ignore-kinds:~- cut~- crash         | line 4: unknown kind "crash"; use one of affected-service, blocked-threads,
