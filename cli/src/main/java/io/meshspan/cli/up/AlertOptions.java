@@ -7,7 +7,6 @@ import io.meshspan.backend.alerting.AlertingConfig;
 import io.meshspan.diagnosis.finding.Confidence;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,8 +152,7 @@ final class AlertOptions {
   private AlertTarget withHeaders(AlertTarget plain, String option, Path file) {
     List<String> lines;
     try {
-      lines =
-          new String(SecretFile.readSecret(option, file), StandardCharsets.UTF_8).lines().toList();
+      lines = SecretFile.readSecret(option, file).lines().toList();
     } catch (AccessException e) {
       throw invalid(e.getMessage());
     }

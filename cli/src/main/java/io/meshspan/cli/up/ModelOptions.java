@@ -4,7 +4,6 @@ import io.meshspan.backend.access.AccessException;
 import io.meshspan.backend.access.SecretFile;
 import io.meshspan.backend.alerting.AlertTarget;
 import io.meshspan.backend.changes.LanguageModel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,8 +90,7 @@ final class ModelOptions {
   private AlertTarget withKey(AlertTarget target) {
     String option = "--model-key-file";
     try {
-      String key =
-          new String(SecretFile.readSecret(option, keyFile), StandardCharsets.UTF_8).strip();
+      String key = SecretFile.readSecret(option, keyFile).strip();
       // A key in Base64 may end with "=".
       if (!key.matches("[!-~&&[^\"'=]]+=*")) {
         throw invalid(

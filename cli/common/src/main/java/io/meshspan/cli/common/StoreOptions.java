@@ -1,7 +1,5 @@
 package io.meshspan.cli.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.meshspan.backend.access.AccessException;
 import io.meshspan.backend.access.SecretFile;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
@@ -118,7 +116,7 @@ public final class StoreOptions {
   private String password() {
     String text;
     try {
-      text = new String(SecretFile.readSecret("--store-password-file", passwordFile), UTF_8);
+      text = SecretFile.readSecret("--store-password-file", passwordFile);
     } catch (AccessException e) {
       throw invalid(e.getMessage());
     }

@@ -1,5 +1,7 @@
 package io.meshspan.backend.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.linecorp.armeria.common.TlsKeyPair;
 import com.linecorp.armeria.common.TlsProvider;
 import java.io.ByteArrayInputStream;
@@ -87,8 +89,8 @@ public final class CertificateFiles implements TlsProvider {
   }
 
   private TlsKeyPair load() {
-    byte[] certificatePem = SecretFile.read("--tls-cert", certificate);
-    byte[] keyPem = SecretFile.readSecret("--tls-key", key);
+    byte[] certificatePem = SecretFile.read("--tls-cert", certificate).getBytes(UTF_8);
+    byte[] keyPem = SecretFile.readSecret("--tls-key", key).getBytes(UTF_8);
     TlsKeyPair pair;
     try {
       pair =

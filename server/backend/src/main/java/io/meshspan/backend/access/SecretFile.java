@@ -2,7 +2,6 @@ package io.meshspan.backend.access;
 
 import io.meshspan.log.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -13,17 +12,11 @@ import java.nio.file.attribute.PosixFilePermission;
 
 /** Reads a small file that was named by a flag. */
 public final class SecretFile {
-  private static final int MAX_BYTES = 1 << 20;
-
   private SecretFile() {}
 
-  static byte[] read(String flag, Path file) {
+  static String read(String flag, Path file) {
     try {
-      if (Files.size(file) > MAX_BYTES) {
-        throw new AccessException(
-            flag + ": " + file + " is larger than 1 MiB: check the file name");
-      }
-      return TextFile.read(file).getBytes(StandardCharsets.UTF_8);
+      return TextFile.read(file);
     } catch (NoSuchFileException e) {
       throw new AccessException(flag + ": there is no file " + file, e);
     } catch (AccessDeniedException e) {
@@ -35,10 +28,10 @@ public final class SecretFile {
   }
 
   /** Reads a secret. Fails when everybody can read the file, since a warning would be missed. */
-  public static byte[] readSecret(String flag, Path file) {
-    byte[] bytes = read(flag, file);
+  public static String readSecret(String flag, Path file) {
+    String text = read(flag, file);
     checkPermissions(flag, file);
-    return bytes;
+    return text;
   }
 
   static void checkPermissions(String flag, Path file) {

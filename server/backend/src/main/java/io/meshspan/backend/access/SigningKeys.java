@@ -1,7 +1,5 @@
 package io.meshspan.backend.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
@@ -51,8 +49,7 @@ final class SigningKeys {
       ResourceRetriever reader =
           isUrl
               ? new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES)
-              : any ->
-                  new Resource(new String(SecretFile.read(FLAG, Path.of(location)), UTF_8), null);
+              : any -> new Resource(SecretFile.read(FLAG, Path.of(location)), null);
       if (!isUrl) {
         checked(reader.retrieveResource(url));
       }

@@ -1,7 +1,5 @@
 package io.meshspan.backend.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -78,7 +76,7 @@ final class TokenListFile {
   private Content read() {
     Set<AccessToken> tokens = new HashSet<>();
     try {
-      Optional<String> problem = parse(new String(SecretFile.read(flag, file), UTF_8), tokens);
+      Optional<String> problem = parse(SecretFile.read(flag, file), tokens);
       SecretFile.checkPermissions(flag, file);
       return new Content(tokens, true, problem.map(text -> flag + ": " + file + " " + text));
     } catch (AccessException e) {
