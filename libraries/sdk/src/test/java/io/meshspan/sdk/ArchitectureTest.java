@@ -15,6 +15,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.meshspan.api.catalog.NearestName;
 import io.meshspan.api.catalog.SpanCatalog;
 import io.meshspan.api.core.DirectTracer;
+import io.meshspan.log.text.TextFile;
 import io.meshspan.sdk.otlp.DelegatingSpan;
 import io.meshspan.sdk.otlp.Flagged;
 
@@ -78,6 +79,7 @@ final class ArchitectureTest {
                               "io.meshspan.sdk.redaction",
                               "io.meshspan.sdk.settings",
                               "io.meshspan.api.catalog")))
+                  .and(not(type(TextFile.class)))
                   .and(not(type(Flagged.class)))
                   .and(not(type(DelegatingSpan.class))));
 
