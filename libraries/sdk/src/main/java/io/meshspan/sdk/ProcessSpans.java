@@ -32,6 +32,7 @@ final class ProcessSpans implements SpanProcessor {
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private final Optional<PauseDetector> pauses;
   private final AtomicBoolean isStopped = new AtomicBoolean();
+  private final AtomicBoolean hasMainFailed = new AtomicBoolean();
   private Tracer tracer;
 
   ProcessSpans(SpanProcessor next, Resource resource, ConfigProperties settings) {
@@ -56,6 +57,9 @@ final class ProcessSpans implements SpanProcessor {
   void start() {
     if (!isAuto) { // a span would fix the context storage before the application has wrapped it
       recordStart();
+    } else if (Thread.currentThread().getName().equals("main")
+        && getClass().getClassLoader() == ClassLoader.getSystemClassLoader()) { // never unloaded
+      watch(Thread.currentThread(), hasMainFailed);
     }
     pauses.ifPresent(PauseDetector::start);
   }
@@ -66,17 +70,30 @@ final class ProcessSpans implements SpanProcessor {
     }
   }
 
-  /** A hook cannot see the code of {@code System.exit}, and a failure must not look graceful. */
-  private static boolean isExitWithoutSignal() {
+  /** Wraps the thread's handler, so the application's still gets the exception. */
+  private static void watch(Thread main, AtomicBoolean hasFailed) {
+    var previous = main.getUncaughtExceptionHandler();
+    main.setUncaughtExceptionHandler(
+        (thread, error) -> {
+          hasFailed.set(true);
+          previous.uncaughtException(thread, error);
+        });
+  }
+
+  /** A hook cannot see the exit code, and a failure must not look graceful. */
+  private boolean isGraceful() {
+    var all = new StringBuilder();
     try {
-      var stacks = Thread.getAllStackTraces();
-      return stacks.keySet().stream().noneMatch(it -> it.getName().matches("SIG[A-Z]+ handler"))
-          && stacks.values().stream()
-              .flatMap(Arrays::stream)
-              .anyMatch(it -> it.toString().contains("java.lang.Runtime.exit("));
+      Thread.getAllStackTraces().forEach((it, stack) -> all.append(it + Arrays.toString(stack)));
+      Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // throws if the JVM exits
+    } catch (IllegalStateException e) { // for a signal, its last thread's end, or System.exit
+      return all.toString().matches("(?s).*\\bSIG[A-Z]+ handler,.*")
+          || (!hasMainFailed.get() && all.indexOf("java.lang.Shutdown.shutdown(") >= 0);
     } catch (SecurityException e) {
-      return false;
+      return !hasMainFailed.get();
     }
+    // Spring Boot closes the beans of an application that has failed to start.
+    return !all.toString().matches("(?s).*SpringApplication.(refresh|handleRunFailure)\\(.*");
   }
 
   void omitStop() {
@@ -141,7 +158,7 @@ final class ProcessSpans implements SpanProcessor {
   public CompletableResultCode shutdown() {
     if (isStopped.compareAndSet(false, true)) {
       pauses.ifPresent(PauseDetector::close);
-      if (isStarted.getAndSet(true) && !(isAuto && isExitWithoutSignal())) {
+      if (isStarted.getAndSet(true) && (!isAuto || isGraceful())) {
         recordLifecycle("mesh.node_stop");
       }
     }

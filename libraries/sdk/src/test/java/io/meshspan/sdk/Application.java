@@ -21,6 +21,8 @@ final class Application {
     RETURNS,
     /** It calls {@code System.exit} with an error code. */
     FAILS,
+    /** An exception ends main, and reaches the default handler that it has set. */
+    THROWS,
     /** It waits for a signal. */
     WAITS,
     /** A shutdown hook of its own records spans after Meshspan's has closed the SDK. */
@@ -38,6 +40,9 @@ final class Application {
     System.out.println("said");
     if (End.valueOf(arguments[0]) == End.FAILS) {
       System.exit(1);
+    } else if (End.valueOf(arguments[0]) == End.THROWS) {
+      Thread.setDefaultUncaughtExceptionHandler((thread, e) -> System.err.println("handled " + e));
+      throw new IllegalStateException("no disk");
     } else if (End.valueOf(arguments[0]) == End.WAITS) {
       new CountDownLatch(1).await();
     }

@@ -82,7 +82,7 @@ final class ProcessEndTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RETURNS, true", "WAITS, true", "FAILS, false"})
+  @CsvSource({"RETURNS, true", "WAITS, true", "FAILS, false", "THROWS, false"})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signal to end a process with.")
   void byDefaultOnlyAGracefulEndIsAnnounced(Application.End end, boolean isGraceful)
       throws Exception {
@@ -94,6 +94,16 @@ final class ProcessEndTest {
 
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(backend.spansReceived()).isEqualTo(Application.SPANS + (isGraceful ? 2 : 1));
+  }
+
+  @Test
+  void anExceptionThatEndsMainReachesTheApplicationsHandler() throws Exception {
+    Process process = start(Application.End.THROWS, "MESHSPAN_NODE_LIFECYCLE", "");
+
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).isOne();
+    assertThat(folder.resolve("errors"))
+        .hasContent("handled java.lang.IllegalStateException: no disk");
   }
 
   @Test
