@@ -89,6 +89,47 @@ final class CpuStarvationTest {
     assertThat(only("partition").culprits()).as(why).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"cpu_wait_time, 1", "throttled_time, 1", "gc_time, 0"})
+  void aNodeThatKeepsPausingIsStarvedIfItWaitsForACpu(String reason, int causes) {
+    pauses("k2", 60, 100, 1, reason);
+    servers.run(200);
+
+    assertThat(only("pause").culprits())
+        .hasSize(causes)
+        .allMatch(each -> each.startsWith("k2 is starved of CPU: "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 1", "3, 0"})
+  void aLongPauseIsCpuStarvationOnlyIfItIsMostlyAWaitForACpu(double waited, int causes) {
+    servers.silent(60, 70, "k2");
+    scene
+        .span("k2", "mesh.node_pause", 60)
+        .lasting(10)
+        .with("mesh.pause.cpu_wait_time", waited)
+        .add();
+    servers.run(140);
+
+    assertThat(only("pause").culprits()).hasSize(causes);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "they begin and end with it, 123, 200, 5, 1",
+    "the disk was fast in spite of them, 20, 200, 8, 0",
+    "the disk stays slow after them, 123, 150, 5, 0",
+    "they are rare, 123, 200, 30, 0"
+  })
+  void occasionalWaitsForACpuExplainSlowFlushesOnlyIfBothGoTogether(
+      String why, int from, int to, int every, int causes) {
+    servers.during(120, 200, "k2", "raft.log_flush", (span, second) -> span.lasting(0.4));
+    pauses("k2", from, to, every, "cpu_wait_time");
+    servers.run(240);
+
+    assertThat(only("slow-disk").culprits()).as(why).hasSize(causes);
+  }
+
   @Test
   void aShortLackOfALeaderAmongStarvedServersIsCpuStarvation() {
     Servers.ALL.forEach(node -> servers.leaderless(82, 100, node));

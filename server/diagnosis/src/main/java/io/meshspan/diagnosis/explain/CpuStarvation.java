@@ -39,6 +39,7 @@ import java.util.Set;
 public final class CpuStarvation implements Rule {
   private static final Set<String> OF_TIMEOUTS =
       Set.of(
+          KindNames.PAUSE,
           KindNames.PARTITION,
           KindNames.CUT,
           KindNames.DROP,
@@ -142,29 +143,38 @@ public final class CpuStarvation implements Rule {
   }
 
   private Optional<Note> causeOf(Node node, Finding finding) {
-    long since = finding.report().since();
+    FindingReport report = finding.report();
+    long since = report.since();
     long end = log.endOf(finding);
     long from = Math.max(since - MARGIN, end - MINUTE);
-    long delay =
-        OF_DURATIONS.contains(finding.report().kind())
-            ? finding.report().evidence().stream().mapToLong(SpanRef::durationNanos).min().orElse(0)
-            : SHORT_WAIT + 1;
-    List<Loss> fitting =
+    boolean isDuration = OF_DURATIONS.contains(report.kind());
+    boolean isPause = report.kind().equals(KindNames.PAUSE);
+    var spans = report.evidence().stream().mapToLong(SpanRef::durationNanos).summaryStatistics();
+    long delay = isDuration ? spans.getMin() : isPause ? 0 : SHORT_WAIT + 1;
+    List<Loss> all =
         losses.getOrDefault(node, new ArrayDeque<>()).stream()
             .filter(it -> it.delay >= delay && it.since >= since - MINUTE)
-            .filter(it -> it.at >= from && it.at <= end + MARGIN)
             .toList();
+    List<Loss> fitting = all.stream().filter(it -> it.at >= from && it.at <= end + MARGIN).toList();
     long atOnset =
         fitting.stream().filter(it -> it.since <= since + MARGIN).mapToLong(Loss::lost).sum();
     long lost = fitting.stream().mapToLong(Loss::lost).sum();
-    boolean hasBegun = atOnset >= MIN_LOST || causes.isBasedOn(finding, Basis.STARVATION);
-    if (!hasBegun || lost < Math.max(MIN_LOST, (end - from - 2 * MARGIN) / 3)) {
+    boolean isNamed = causes.isBasedOn(finding, Basis.STARVATION);
+    boolean isLarge = lost >= Math.max(MIN_LOST, (end - from - 2 * MARGIN) / 3);
+    // Only the longest waits are recorded. Those that begin with a slowdown stand for many more.
+    boolean isFrequent =
+        isDuration
+            && fitting.size() >= Math.max(3, (end - from) / MARGIN)
+            && all.get(0).since >= since - MARGIN;
+    if (!(isLarge && (isNamed || atOnset >= MIN_LOST))
+        && !(isFrequent && (isNamed || atOnset > 0))) {
       return Optional.empty();
     }
-    String words = Collections.max(fitting, Comparator.comparingLong(Loss::lost)).words;
-    String sentence = Sentence.STARVED.with(node, words).text();
+    Loss longest = Collections.max(fitting, Comparator.comparingLong(Loss::lost));
+    String sentence = Sentence.STARVED.with(node, longest.words).text();
     Optional<Note.Source> source = Optional.of(new Note.Source(node.name(), since));
     Optional<Note.Advice> advice = Optional.of(HotSpot.adviceOnStarvation(node.name()));
-    return Optional.of(new Note(Note.Type.CAUSE, sentence, source, false, advice));
+    return Optional.of(new Note(Note.Type.CAUSE, sentence, source, false, advice))
+        .filter(any -> !isPause || 2 * longest.delay >= spans.getMax());
   }
 }
