@@ -156,6 +156,22 @@ final class ReplicasTest {
         .anyMatch(each -> each.report().sentence().startsWith("web c is in a crash loop"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, false, 1", "true, true, 0", "false, false, 0"})
+  void aReplicaThatAnnouncesItsStartIsScaledDownOnlyWithAStop(
+      boolean hasStart, boolean hasStop, int findings) {
+    serve("web a", 0, 300);
+    serve("web b", 60, 150); // the service scales
+    if (hasStart) {
+      scene.span("web b", "mesh.node_start", 60).add();
+    }
+    if (hasStop) {
+      scene.span("web b", "mesh.node_stop", 150).add();
+    }
+
+    assertThat(names(scene.findings())).hasSize(findings).allMatch("silent web b"::equals);
+  }
+
   @Test
   void aCronJobOnAHostIsNoCrashLoop() {
     for (int run = 0; run < 10; run++) {

@@ -302,6 +302,7 @@ public final class Node {
   boolean mayLeave(long now) {
     boolean mayBeScaledDown =
         !activity.hasPeriod()
+            && !(runs.announcesStop() && sampling().keepsAll())
             && (service.scales(now) || (isPod() && (service.isInLargeCluster() || mayBeJob())));
     return !isMember() && (isJob() || mayBeScaledDown);
   }

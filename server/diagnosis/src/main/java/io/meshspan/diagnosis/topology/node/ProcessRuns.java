@@ -66,6 +66,11 @@ final class ProcessRuns {
     return !runs.isEmpty() && runs.get(runs.size() - 1).hasFailed && !hasWorkers(now);
   }
 
+  /** Whether a process that serves has announced its start, and so would announce a scale-down. */
+  boolean announcesStop() {
+    return runs.stream().anyMatch(run -> run.hasServed && run.announcedEnd != NEVER);
+  }
+
   void onStop() {
     runs.forEach(run -> run.hasStopped = true);
   }
