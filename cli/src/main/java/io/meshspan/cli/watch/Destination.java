@@ -31,6 +31,11 @@ record Destination(CommandSpec command, URI otlp, Optional<URI> page) {
     return new DiagnosisClient(options.connect(page.orElseThrow()));
   }
 
+  boolean hasAlerts() {
+    return page.isPresent()
+        && new ClusterSummary(queries().findings(Optional.empty())).exitCode() == 3;
+  }
+
   MeshspanSdk startSdk(Map<String, String> resource) {
     // Unlike the builder's settings, properties win over variables that are meant for an agent.
     System.setProperty("otel.sdk.disabled", "false");

@@ -11,7 +11,6 @@ import io.meshspan.cli.findings.FindingWatch;
 import io.meshspan.cli.up.BackendOptions;
 import io.meshspan.sdk.FlushResult;
 import io.meshspan.sdk.MeshspanSdk;
-import io.meshspan.store.memory.StoreLimits;
 import io.meshspan.watcher.kafka.KafkaWatcher;
 import io.meshspan.watcher.kafka.connection.KafkaConnection;
 import java.io.PrintWriter;
@@ -99,17 +98,28 @@ final class WatchKafkaCommand implements Callable<Integer> {
     isOnce |= isJson;
     checkOptions();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stops.forEach(Runnable::run)));
-    var connecting = new FutureTask<>(() -> KafkaConnection.open(servers, clientConfig, loginJars));
+    Callable<KafkaConnection> open = () -> KafkaConnection.open(servers, clientConfig, loginJars);
+    var connecting = new FutureTask<>(open);
     new Thread(connecting, "meshspan-connect").start();
     Destination destination =
         endpoint == null ? startBackend() : new Destination(spec, endpoint, Optional.empty());
     if (endpoint != null) {
       destination.check();
     }
-    try {
-      return watch(connecting.get(), destination);
-    } catch (ExecutionException e) {
-      throw new UserErrorException(e.getCause().getMessage(), e);
+    while (true) {
+      try {
+        return watch(connecting.get(), destination);
+      } catch (ExecutionException e) {
+        String problem = e.getCause().getMessage();
+        // After a restart during an outage, the backend must stay up for its alerts.
+        if (!destination.hasAlerts()) {
+          throw new UserErrorException(problem, e);
+        }
+        spec.commandLine().getErr().println("meshspan: will retry: " + Printable.line(problem));
+        Thread.sleep(10_000);
+        connecting = new FutureTask<>(open);
+        connecting.run();
+      }
     }
   }
 
@@ -133,12 +143,8 @@ final class WatchKafkaCommand implements Callable<Integer> {
   private Destination startBackend() {
     BackendConfig config = isOnce ? backendOptions.config(Ports.free()) : backendOptions.config();
     var storage = backendOptions.storage();
-    // A watcher runs for weeks, and so fills any store in memory.
-    StoreLimits usual = config.storeLimits();
-    long bytes = Math.max(32 << 20, usual.bytes() / 16);
-    StoreLimits limits = new StoreLimits(usual.spans(), usual.spansPerTrace(), bytes);
     try {
-      Backend backend = storage.start(isOnce ? config : config.withStoreLimits(limits));
+      Backend backend = storage.start(config);
       stops.push(backend::close);
       if (!isOnce) {
         spec.commandLine().getOut().println(storage.description(config, backend));
@@ -177,6 +183,7 @@ final class WatchKafkaCommand implements Callable<Integer> {
     if (endpoint != null) {
       new CountDownLatch(1).await(); // until a signal stops the process
     }
+    watcher.omitStopInOutage(); // its backend stops too, and comes back with it
     var client = destination.queries();
     String namespace = watcher.resourceAttributes().get("service.namespace");
     // The first query takes a second longer, so it runs while the watcher reads.

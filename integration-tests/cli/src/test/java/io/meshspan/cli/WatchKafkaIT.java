@@ -2,6 +2,7 @@ package io.meshspan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,6 +57,37 @@ final class WatchKafkaIT {
         assertThat(admin.listGroups().all().get())
             .extracting(GroupListing::groupId)
             .containsExactly("billing");
+      }
+    }
+  }
+
+  @Test
+  void aRestartDuringAnOutageKeepsItsAlertUntilTheClusterIsBack(@TempDir Path folder)
+      throws Exception {
+    List<Path> jars = KafkaCluster.jarsOf(KafkaCluster.VERSION).fetch();
+    var layout = new Cluster.Layout(folder, Ports.free(), false);
+    List<String> options = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
+    try (KafkaCluster kafka = new KafkaCluster(jars, layout, List.of(1), List.of(1))) {
+      kafka.start(1, options);
+      kafka.awaitServing(1);
+      String offset = "--port-offset=" + MeshspanProcess.freePortOffset();
+      Path data = folder.resolve("spans");
+      String[] command = {
+        "watch", "kafka", "--bootstrap-server=" + kafka.bootstrapServers(), "--data=" + data, offset
+      };
+      try (MeshspanProcess watch = MeshspanProcess.start(command)) {
+        watch.awaitOut("1 broker");
+        kafka.kill(1);
+        watch.awaitOut("Contact with cluster lost").terminate();
+      }
+      // A backend closes the alert after a minute unless it still waits for the watcher.
+      assertThat(new ObjectMapper().readTree(data.resolve("senders.json").toFile()).get("watchers"))
+          .hasSize(1);
+
+      try (MeshspanProcess watch = MeshspanProcess.start(command)) {
+        await().atMost(MeshspanProcess.PATIENCE).until(() -> watch.err().contains("will retry"));
+        kafka.start(1, options);
+        watch.awaitOut("Watching the cluster");
       }
     }
   }

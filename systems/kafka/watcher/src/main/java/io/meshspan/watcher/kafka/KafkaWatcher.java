@@ -55,6 +55,7 @@ public final class KafkaWatcher implements AutoCloseable {
   private Meshspan meshspan;
   private List<String> logged = List.of();
   private volatile String error = "";
+  private volatile boolean omitsStopInOutage;
 
   /**
    * Creates a watcher that is not started.
@@ -244,6 +245,11 @@ public final class KafkaWatcher implements AutoCloseable {
     logged = gaps;
   }
 
+  /** Makes {@link #close} report no stop while the cluster cannot be read, so its alert stays. */
+  public void omitStopInOutage() {
+    omitsStopInOutage = true;
+  }
+
   /** Stops reading, and reports that. The connection stays open. */
   @Override
   public void close() {
@@ -254,8 +260,10 @@ public final class KafkaWatcher implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      BrokerSpans spans = spans();
-      spans.mesh().watcherStatus(id, WatcherState.STOPPED).closeAt(spans.wallClock());
+      if (error.isEmpty() || !omitsStopInOutage) {
+        BrokerSpans spans = spans();
+        spans.mesh().watcherStatus(id, WatcherState.STOPPED).closeAt(spans.wallClock());
+      }
     }
   }
 }
