@@ -858,9 +858,9 @@ groups:
     brief: A node sends no spans, while its peers still do or cannot reach it.
     note: >-
       A node is watched from 15 s after its start. A replica must also have missed 15 s and 20
-      requests. It is then reported only if calls go unanswered, or if its service has not scaled
-      for a day. Jobs, and pods in a cluster of 100 pods or more, count as scaled down. A member is
-      awaited for 24 hours, and a replica for 5 minutes.
+      requests. It is then reported only if calls go unanswered, if it has announced its start but
+      no stop, or if its service has not scaled for a day. Jobs, and other pods in a cluster of 100
+      pods or more, count as scaled down. A member is awaited for 24 hours, a replica for 5 minutes.
     check: Check its process, its host, and its connection to the backend.
     next: >-
       Check that the process and host of {subject} are up. If they are, check its connection to the

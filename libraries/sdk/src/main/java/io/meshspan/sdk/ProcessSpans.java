@@ -14,7 +14,6 @@ import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -32,7 +31,7 @@ final class ProcessSpans implements SpanProcessor {
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private final Optional<PauseDetector> pauses;
   private final AtomicBoolean isStopped = new AtomicBoolean();
-  private final AtomicBoolean hasMainFailed = new AtomicBoolean();
+  private final ProcessEnd end = new ProcessEnd();
   private Tracer tracer;
 
   ProcessSpans(SpanProcessor next, Resource resource, ConfigProperties settings) {
@@ -57,9 +56,8 @@ final class ProcessSpans implements SpanProcessor {
   void start() {
     if (!isAuto) { // a span would fix the context storage before the application has wrapped it
       recordStart();
-    } else if (Thread.currentThread().getName().equals("main")
-        && getClass().getClassLoader() == ClassLoader.getSystemClassLoader()) { // never unloaded
-      watch(Thread.currentThread(), hasMainFailed);
+    } else if (hasLifecycle) {
+      end.watchMain();
     }
     pauses.ifPresent(PauseDetector::start);
   }
@@ -68,32 +66,6 @@ final class ProcessSpans implements SpanProcessor {
     if (!isStarted.get() && isStarted.compareAndSet(false, true)) {
       recordLifecycle("mesh.node_start");
     }
-  }
-
-  /** Wraps the thread's handler, so the application's still gets the exception. */
-  private static void watch(Thread main, AtomicBoolean hasFailed) {
-    var previous = main.getUncaughtExceptionHandler();
-    main.setUncaughtExceptionHandler(
-        (thread, error) -> {
-          hasFailed.set(true);
-          previous.uncaughtException(thread, error);
-        });
-  }
-
-  /** A hook cannot see the exit code, and a failure must not look graceful. */
-  private boolean isGraceful() {
-    var all = new StringBuilder();
-    try {
-      Thread.getAllStackTraces().forEach((it, stack) -> all.append(it + Arrays.toString(stack)));
-      Runtime.getRuntime().removeShutdownHook(Thread.currentThread()); // throws if the JVM exits
-    } catch (IllegalStateException e) { // for a signal, its last thread's end, or System.exit
-      return all.toString().matches("(?s).*\\bSIG[A-Z]+ handler,.*")
-          || (!hasMainFailed.get() && all.indexOf("java.lang.Shutdown.shutdown(") >= 0);
-    } catch (SecurityException e) {
-      return !hasMainFailed.get();
-    }
-    // Spring Boot closes the beans of an application that has failed to start.
-    return !all.toString().matches("(?s).*SpringApplication.(refresh|handleRunFailure)\\(.*");
   }
 
   void omitStop() {
@@ -158,7 +130,7 @@ final class ProcessSpans implements SpanProcessor {
   public CompletableResultCode shutdown() {
     if (isStopped.compareAndSet(false, true)) {
       pauses.ifPresent(PauseDetector::close);
-      if (isStarted.getAndSet(true) && (!isAuto || isGraceful())) {
+      if (isStarted.getAndSet(true) && (!isAuto || end.isGraceful())) {
         recordLifecycle("mesh.node_stop");
       }
     }

@@ -23,6 +23,10 @@ final class Application {
     FAILS,
     /** An exception ends main, and reaches the default handler that it has set. */
     THROWS,
+    /** Its try-with-resources block ends, which closes the SDK. */
+    LEAVES_TRY,
+    /** An exception leaves that block, and main catches it. */
+    THROWS_IN_TRY,
     /** It waits for a signal. */
     WAITS,
     /** A shutdown hook of its own records spans after Meshspan's has closed the SDK. */
@@ -30,7 +34,22 @@ final class Application {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
-    MeshspanSdk sdk = MeshspanSdk.builder().serviceName("application").nodeId("node-1").start();
+    if (!arguments[0].endsWith("TRY")) {
+      run(startSdk(), arguments);
+      return;
+    }
+    try (MeshspanSdk sdk = startSdk()) {
+      run(sdk, arguments);
+    } catch (IllegalStateException e) {
+      System.err.println("caught " + e);
+    }
+  }
+
+  private static MeshspanSdk startSdk() {
+    return MeshspanSdk.builder().serviceName("application").nodeId("node-1").start();
+  }
+
+  private static void run(MeshspanSdk sdk, String[] arguments) throws InterruptedException {
     for (int i = 1; i <= SPANS; i++) {
       sdk.meshspan().raft().leaderElection(i, "node-1").run(span -> {});
     }
@@ -40,7 +59,7 @@ final class Application {
     System.out.println("said");
     if (End.valueOf(arguments[0]) == End.FAILS) {
       System.exit(1);
-    } else if (End.valueOf(arguments[0]) == End.THROWS) {
+    } else if (arguments[0].startsWith("THROWS")) {
       Thread.setDefaultUncaughtExceptionHandler((thread, e) -> System.err.println("handled " + e));
       throw new IllegalStateException("no disk");
     } else if (End.valueOf(arguments[0]) == End.WAITS) {

@@ -82,7 +82,14 @@ final class ProcessEndTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RETURNS, true", "WAITS, true", "FAILS, false", "THROWS, false"})
+  @CsvSource({
+    "RETURNS, true",
+    "WAITS, true",
+    "LEAVES_TRY, true",
+    "FAILS, false",
+    "THROWS, false",
+    "THROWS_IN_TRY, false"
+  })
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signal to end a process with.")
   void byDefaultOnlyAGracefulEndIsAnnounced(Application.End end, boolean isGraceful)
       throws Exception {
