@@ -71,6 +71,7 @@ groups:
     follows_any: true
     explains: [dht-failed-lookups]
     builds_up: true
+    rests_on: durations
     precision: 5
     lag: 30
     for: 1m

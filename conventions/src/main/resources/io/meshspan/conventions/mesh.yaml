@@ -916,6 +916,7 @@ groups:
     severity: warning
     causes: [downtime, latency]
     follows: [pressure]
+    rests_on: pauses
     title: Process paused
     brief: >-
       A node's process was paused: its connections stayed open, but it did not respond.
@@ -1219,6 +1220,7 @@ groups:
     causes: [isolation]
     follows: [disconnect]
     explains: [cut, drop, schema-disagreement]
+    rests_on: timeouts
     title: Network partition
     brief: Two groups of nodes are up, but cannot connect to each other.
     note: >-
@@ -1268,6 +1270,7 @@ groups:
     causes: [isolation]
     follows: [disconnect]
     explains: [drop]
+    rests_on: timeouts
     title: Link down
     brief: A link is down, while both of its nodes are up.
     check: Check the network between the two nodes.
@@ -1280,6 +1283,7 @@ groups:
     severity: warning
     follows: [disconnect]
     explains: [routing-loop, cut, delay]
+    rests_on: timeouts
     title: Lossy link
     brief: A link loses messages.
     note: >-
@@ -1295,6 +1299,7 @@ groups:
     severity: warning
     follows: [disconnect]
     explains: [routing-loop]
+    rests_on: timeouts
     title: Slow link
     brief: A link's latency is far above its baseline, in both directions.
     note: >-

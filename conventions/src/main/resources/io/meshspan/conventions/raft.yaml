@@ -520,6 +520,7 @@ groups:
     severity: warning
     causes: [latency]
     follows: [downtime, pressure]
+    rests_on: durations
     title: Slow Raft log writes
     brief: >-
       A follower or leader persists the Raft log much more slowly than its peers and its baseline.
@@ -540,6 +541,7 @@ groups:
     severity: critical
     causes: [no-consensus]
     follows: [downtime, isolation]
+    rests_on: timeouts
     title: Leader elections failing
     brief: Leader elections keep failing, so the group has no leader.
     note: >-
@@ -560,6 +562,7 @@ groups:
     causes: [no-consensus]
     follows: [downtime, isolation, no-consensus]
     explains: [no-leader]
+    rests_on: timeouts
     title: No leader
     brief: >-
       A consensus group has had no leader or no quorum for several seconds, so it accepts no writes.
@@ -578,6 +581,7 @@ groups:
     severity: warning
     causes: [no-consensus]
     follows: [downtime, isolation, no-consensus, latency]
+    rests_on: timeouts
     title: Leader flapping
     brief: >-
       A consensus group has elected four or more leaders in three minutes, though the old ones were
@@ -599,6 +603,7 @@ groups:
     follows: [downtime, isolation, no-consensus]
     explains: [fenced-broker, expired-sessions]
     lag: 5
+    rests_on: timeouts
     title: Contact with leader lost
     brief: >-
       A server is up, but has had no leader for ten seconds, though the rest of the group may have
@@ -714,6 +719,7 @@ groups:
     severity: critical
     causes: [no-consensus]
     follows: [downtime, isolation, no-consensus]
+    rests_on: timeouts
     title: Commits stalled
     brief: A leader has proposed entries, and has committed none of them for five seconds.
     check: Check the followers' disks and links, and the stuck threads on the leader's node page.
@@ -748,6 +754,7 @@ groups:
     role: fault
     severity: warning
     causes: [disconnect, isolation, latency]
+    rests_on: durations
     title: Slow disk
     brief: >-
       A server's flushes, appends or reads have been slow for several seconds, or keep stalling.

@@ -26,7 +26,7 @@ public record RuleParser(
   private static final String RULE =
       "sentence words about about_type per_node same changing rising confidence threshold"
           + " threshold_of reports per_minute role severity next causes follows follows_any"
-          + " precision builds_up for spacing gap keep hint_for";
+          + " precision builds_up rests_on for spacing gap keep hint_for";
   public static final List<String> KEYS =
       keys("id type stability title brief note check evidence explains lag " + RULE);
 
@@ -126,6 +126,7 @@ public record RuleParser(
       case "precision" -> decimal(seconds(map, key).orElse(0.0));
       case "per_node", "rising", "urgent", "builds_up", "follows_any", "durable" -> map.flag(key);
       case "causes", "follows" -> map.someOf(key, "effect", EFFECTS);
+      case "rests_on" -> map.oneOf(key, keys("timeouts durations pauses"));
       case "severity" -> map.oneOf(key, SEVERITIES);
       case "confidence" -> map.oneOf(key, keys("possible likely very_likely certain"));
       case "role" -> map.oneOf(key, keys("change load fault harm"));

@@ -228,7 +228,7 @@ final class Rules {
     Linker linker = new Linker(log, reporter.topology(), reporter::kinds);
     rules.add("linker", new Linking(linker));
     rules.add("linker", causes);
-    rules.add("runtime", new CpuStarvation(nodes, log, causes));
+    rules.add("runtime", new CpuStarvation(nodes, log, causes, reporter::kinds));
     rules.add("runtime", new JvmExplainer(runtime.index(), log, reporter::kinds, linker, causes));
     rules.add("requests", explainer);
     rules.add("requests", new ExampleExplainer(activities, log, reporter::kinds, causes));

@@ -7,6 +7,7 @@ import static io.meshspan.diagnosis.support.Times.SECOND;
 import io.meshspan.diagnosis.detect.Rule;
 import io.meshspan.diagnosis.detect.requests.activity.HotSpot;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingKinds;
 import io.meshspan.diagnosis.finding.FindingLog;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Note;
@@ -16,7 +17,6 @@ import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
-import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.ShortageReport;
 import io.meshspan.store.model.Span;
@@ -29,7 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Offers CPU starvation as the root cause of findings that rest on timeouts or durations. The lost
@@ -37,22 +37,6 @@ import java.util.Set;
  * keeps its name.
  */
 public final class CpuStarvation implements Rule {
-  private static final Set<String> OF_TIMEOUTS =
-      Set.of(
-          KindNames.PAUSE,
-          KindNames.PARTITION,
-          KindNames.CUT,
-          KindNames.DROP,
-          KindNames.DELAY,
-          KindNames.SPLIT_VOTE,
-          KindNames.NO_LEADER,
-          KindNames.LOST_LEADER,
-          KindNames.UNSTABLE_LEADER,
-          KindNames.STALLED_LOG);
-
-  private static final Set<String> OF_DURATIONS =
-      Set.of(KindNames.SLOW_DISK, KindNames.SLOW_FOLLOWER);
-
   /** How far a loss may be from a finding. Peers take this long to time out, or to recover. */
   private static final long MARGIN = 12 * SECOND;
 
@@ -65,12 +49,15 @@ public final class CpuStarvation implements Rule {
   private final Nodes nodes;
   private final FindingLog log;
   private final RootCauses causes;
+  private final Supplier<FindingKinds> kinds;
   private final Map<Node, Deque<Loss>> losses = new HashMap<>();
 
   /** CPU time that a node has lost, and the longest delay that this explains. */
   private record Loss(long since, long at, long lost, long delay, String words) {}
 
-  public CpuStarvation(Nodes nodes, FindingLog log, RootCauses causes) {
+  public CpuStarvation(
+      Nodes nodes, FindingLog log, RootCauses causes, Supplier<FindingKinds> kinds) {
+    this.kinds = kinds;
     this.nodes = nodes;
     this.log = log;
     this.causes = causes;
@@ -111,7 +98,7 @@ public final class CpuStarvation implements Rule {
   @Override
   public void evaluate(long now) {
     losses.keySet().removeIf(Node::isRetired);
-    for (Finding each : log.open().filter(CpuStarvation::mayBeStarvation).toList()) {
+    for (Finding each : log.open().filter(this::mayBeStarvation).toList()) {
       causeOf(each)
           .ifPresentOrElse(
               cause -> causes.offer(each.report().findingKey(), cause, Basis.STARVATION),
@@ -120,13 +107,17 @@ public final class CpuStarvation implements Rule {
   }
 
   /** The kernel acknowledges TCP data even if its process gets no CPU. */
-  private static boolean mayBeStarvation(Finding finding) {
+  private boolean mayBeStarvation(Finding finding) {
     FindingReport report = finding.report();
     return finding.cause().isEmpty()
-        && (OF_TIMEOUTS.contains(report.kind()) || OF_DURATIONS.contains(report.kind()))
+        && !restsOn(report).isEmpty()
         && report.evidence().stream()
             .map(SpanRef::name)
             .noneMatch(SpanNames.RUNTIME_TCP_STALL::equals);
+  }
+
+  private String restsOn(FindingReport report) {
+    return kinds.get().get(report.kind()).causality().restsOn();
   }
 
   private Optional<Note> causeOf(Finding finding) {
@@ -137,8 +128,8 @@ public final class CpuStarvation implements Rule {
             .flatMap(name -> nodes.named(report.mesh(), name).stream())
             .flatMap(node -> causeOf(node, finding).stream())
             .toList();
-    // One starved node does not cut off the others on its side.
-    boolean isEnough = !report.kind().equals(KindNames.PARTITION) || starved.size() == named.size();
+    // One starved node explains its link, but does not cut off the others on its side.
+    boolean isEnough = report.findingKey().subjects().size() < 2 || starved.size() == named.size();
     return starved.stream().filter(any -> isEnough).findFirst();
   }
 
@@ -147,8 +138,8 @@ public final class CpuStarvation implements Rule {
     long since = report.since();
     long end = log.endOf(finding);
     long from = Math.max(since - MARGIN, end - MINUTE);
-    boolean isDuration = OF_DURATIONS.contains(report.kind());
-    boolean isPause = report.kind().equals(KindNames.PAUSE);
+    boolean isDuration = restsOn(report).equals("durations");
+    boolean isPause = restsOn(report).equals("pauses");
     var spans = report.evidence().stream().mapToLong(SpanRef::durationNanos).summaryStatistics();
     long delay = isDuration ? spans.getMin() : isPause ? 0 : SHORT_WAIT + 1;
     List<Loss> all =

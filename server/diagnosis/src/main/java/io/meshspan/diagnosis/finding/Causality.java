@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param lagNanos how long after the end of a cause it may begin
  * @param buildsUp whether it may begin at any time while its cause lasts
  * @param followsAny whether it is, as a hint, a reaction to any alert that it began with
+ * @param restsOn "timeouts", "durations" or "pauses", which CPU starvation can produce; or ""
  */
 public record Causality(
     Set<Effect> causes,
@@ -21,7 +22,8 @@ public record Causality(
     long precisionNanos,
     long lagNanos,
     boolean buildsUp,
-    boolean followsAny) {
+    boolean followsAny,
+    String restsOn) {
   /** Nodes report about once a second, and their clocks differ a little. */
   private static final double DEFAULT_PRECISION_SECONDS = 2;
 
@@ -33,7 +35,8 @@ public record Causality(
         (long) (json.path("precision").asDouble(DEFAULT_PRECISION_SECONDS) * 1e9),
         (long) (json.path("lag").asDouble() * 1e9),
         json.path("buildsUp").asBoolean(),
-        json.path("followsAny").asBoolean());
+        json.path("followsAny").asBoolean(),
+        json.path("restsOn").asText());
   }
 
   private static Set<Effect> effects(JsonNode names) {

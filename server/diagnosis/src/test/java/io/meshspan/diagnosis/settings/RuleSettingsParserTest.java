@@ -149,6 +149,7 @@ final class RuleSettingsParserTest {
                     follows: [downtime]
                     follows_any: true
                     builds_up: true
+                    rests_on: durations
                     precision: 5
                     lag: 1m
                     evidence: [{span: raft.leader_election}]
@@ -166,7 +167,8 @@ final class RuleSettingsParserTest {
                 5 * SECOND,
                 60 * SECOND,
                 true,
-                true));
+                true,
+                "durations"));
     assertThat(FindingKinds.ofBuild().get("kill").mayCause(kind)).isTrue();
     assertThat(kind.words().at("/raft.election.outcome/timed_out").asText()).isEqualTo("timed out");
   }
