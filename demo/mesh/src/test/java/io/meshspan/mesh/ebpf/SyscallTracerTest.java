@@ -77,7 +77,7 @@ final class SyscallTracerTest {
   }
 
   private long number(String map, int index) {
-    return object.map(map, Integer.BYTES, Long.BYTES).number(index);
+    return object.map(map).number(index);
   }
 
   private long count(String call) {
