@@ -22,10 +22,10 @@ public class DurationConverter implements ITypeConverter<Duration> {
 
   @Override
   public Duration convert(String text) {
-    return DurationText.parse(text)
-        .filter(any -> format.matcher(text).matches())
-        .orElseThrow(
-            () -> new TypeConversionException("\"" + text + "\" is not a time like " + examples));
+    if (!format.matcher(text).matches()) {
+      throw new TypeConversionException("\"" + text + "\" is not a time like " + examples);
+    }
+    return DurationText.parse(text).orElse(Duration.ofNanos(Long.MAX_VALUE)); // over 292 years
   }
 
   /** Parses delays such as {@code 200ms} or {@code 2s}. */
