@@ -101,6 +101,13 @@ processors:
             - span.attributes["ledger.transaction.rejection"] == "fee_too_low"
             - span.attributes["ledger.transaction.rejection"] == "insufficient_funds"
             - span.attributes["dao.proposal.outcome"] == "defeated"
+            - span.attributes["contract.result.hash"] != nil
+            - span.attributes["crdt.state.hash"] != nil
+            - span.attributes["dao.proposal.outcome"] != nil
+            - span.attributes["dao.transaction.id"] != nil
+            - span.attributes["fl.global_model.hash"] != nil
+            - span.attributes["ledger.block.hash"] != nil
+            - span.attributes["raft.state.hash"] != nil
       - {name: share, type: probabilistic, probabilistic: {sampling_percentage: 1}}
 
 exporters:

@@ -34,7 +34,7 @@ final class ScaleOutFilesTest {
 
   /** A condition in OTTL: the name of a span, or an attribute and its value. */
   private static final Pattern REASON =
-      Pattern.compile("span\\.(?:name|attributes\\[\"([^\"]+)\"]) (?:==|>) \"?([\\w.]+)\"?");
+      Pattern.compile("span\\.(?:name|attributes\\[\"([^\"]+)\"]) (?:==|>|!=) \"?([\\w.]+)\"?");
 
   /** A condition in {@code MESHSPAN_TAIL_KEEP}: {@code name} or {@code name[attribute=value]}. */
   private static final Pattern KEPT =
@@ -49,7 +49,7 @@ final class ScaleOutFilesTest {
       } else {
         AttributeDescription attribute = attributes().get(reason[0]);
         assertThat(attribute).as(reason[0]).isNotNull();
-        if (!attribute.members().isEmpty()) {
+        if (!attribute.members().isEmpty() && !reason[1].equals("nil")) {
           assertThat(attribute.members()).as(reason[0]).contains(reason[1]);
         }
       }
@@ -60,6 +60,7 @@ final class ScaleOutFilesTest {
   void samplersAgreeWithTheApplication() throws IOException {
     String standard = Settings.TAIL_KEEP.of(DefaultConfigProperties.createFromMap(Map.of()));
     Set<String> kept = new TreeSet<>();
+    standard = standard.replaceAll("\\[([\\w.]+)]", "[$1=nil]"); // any value: "!= nil" in OTTL
     KEPT.matcher(standard).results().forEach(each -> kept.add(each.group(1) + "=" + each.group(2)));
     assertThat(kept.remove("null=errors") && kept.remove("null=slow")).isTrue();
 
