@@ -36,6 +36,7 @@ final class PausedApplication implements AutoCloseable {
     command.addAll(List.of(PausedApplication.class.getName(), endpoint));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().keySet().removeIf(key -> key.matches("(OTEL|MESHSPAN)_.*"));
+    builder.environment().put("MESHSPAN_NODE_LIFECYCLE", "off"); // only pauses are sent
     process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     process.inputReader(UTF_8).readLine();
   }
