@@ -34,6 +34,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -56,6 +57,7 @@ final class SharedDiagnosisTest {
   /** For example {@code firing 1 oslo}, with the incident. */
   private final List<String> posts = new CopyOnWriteArrayList<>();
 
+  private final Set<String> withLines = ConcurrentHashMap.newKeySet();
   private HttpServer webhook;
 
   @BeforeEach
@@ -65,12 +67,14 @@ final class SharedDiagnosisTest {
         "/",
         exchange -> {
           JsonNode post = new ObjectMapper().readTree(exchange.getRequestBody());
-          posts.add(
-              String.join(
-                  " ",
-                  post.path("status").asText(),
-                  post.at("/groupLabels/incident").asText(),
-                  post.at("/alerts/0/labels/subjects").asText()));
+          String incident = post.at("/groupLabels/incident").asText();
+          String text = post.path("text").asText();
+          // The lines of a slow change report follow in one update, which is no repeat.
+          boolean hasFirstLines = text.contains("\nChanged: ") && withLines.add(incident);
+          if (!(hasFirstLines && text.startsWith("[Update]"))) {
+            String subjects = post.at("/alerts/0/labels/subjects").asText();
+            posts.add(String.join(" ", post.path("status").asText(), incident, subjects));
+          }
           exchange.sendResponseHeaders(200, -1);
           exchange.close();
         });
