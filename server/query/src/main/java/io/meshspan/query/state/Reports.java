@@ -66,7 +66,10 @@ public record Reports(List<Report> all, Optional<Long> readFrom) {
     return new Reports(
         unnamed.stream()
             .map(Supplier::get)
-            .sorted(Comparator.comparingLong(Report::start))
+            .sorted( // stores return ties in any order
+                Comparator.comparingLong(Report::start)
+                    .thenComparing(Report::node)
+                    .thenComparingLong(Report::durationNanos))
             .toList(),
         ScanBudget.cutAt(newest.startEpochNanos(), whole));
   }
