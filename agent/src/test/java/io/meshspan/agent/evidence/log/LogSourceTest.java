@@ -128,7 +128,8 @@ class LogSourceTest {
   @Test
   void anExitReportsAWarningAlthoughAFloodHasUsedUpTheRate() {
     for (int code = 10; code < 32; code++) {
-      logger.severe("Failed: ORA-000" + code);
+      // Of more than 16 messages with the same length, a random sample would be reported.
+      logger.severe((code % 2 == 0 ? "Failed: ORA-000" : "Refused: ORA-000") + code);
     }
     assertThat(poll(1)).hasSize(20);
     logger.warning("No space left on device");
