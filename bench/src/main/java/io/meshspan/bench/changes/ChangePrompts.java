@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * Writes the prompts of the faults in the scoreboard's recordings, as a backend would send them to
- * a language model, and counts their lines.
+ * a language model, and their summaries. It counts their lines.
  */
 @Command(name = "changes")
 public final class ChangePrompts implements Callable<Integer> {
@@ -50,7 +50,7 @@ public final class ChangePrompts implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Files.createDirectories(directory.resolve("alert"));
-    Files.createDirectories(directory.resolve("report"));
+    Files.createDirectories(directory.resolve("summary"));
     System.out.printf("%-55s %6s %11s%n", "fault", "lines", "characters");
     for (Path recording : Recording.all()) {
       String name = Recording.nameOf(recording);
@@ -101,8 +101,8 @@ public final class ChangePrompts implements Callable<Integer> {
         String name = Recording.nameOf(recording) + "." + fault.name();
         Files.writeString(directory.resolve("alert").resolve(name + ".txt"), changes.prompt());
         Files.writeString(
-            directory.resolve("report").resolve(name + ".txt"),
-            new Changes(changes.report(), Optional.empty()).prompt());
+            directory.resolve("summary").resolve(name + ".txt"),
+            changes.report().withoutLogTexts().summaryText(ZoneOffset.UTC));
         lines.add(changes.report().changes().size());
         System.out.printf(
             "%-55s %6d %11d%n",

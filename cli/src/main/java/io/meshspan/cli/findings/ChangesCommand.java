@@ -35,12 +35,13 @@ import picocli.CommandLine.Spec;
     header = "Lists what has changed, to find a root cause.",
     description = {
       "Compares an incident or a time range with the time before it, and each node with its peers."
-          + " It lists starts, settings, leaders, log messages, blocked threads, resources, counters,"
-          + " failures, latencies and rates, in the order of their onsets. By default, it covers the"
-          + " last 15 minutes of a running backend, or all of the files."
+          + " It finds exits, releases, leaders, log messages, blocked threads, resources, counters,"
+          + " failures, latencies and rates, and prints up to five lines, the likeliest origin first."
+          + " By default, it covers the last 15 minutes of a running backend, or all of the files."
     },
     footer = {
       "  meshspan changes --incident 12",
+      "  meshspan changes --incident 12 --all      every line",
       "  meshspan changes --since 02:00 --until 02:20 --service orders",
       "  meshspan changes --incident 12 --prompt   to paste into an assistant",
       "  meshspan changes --since 2030-01-31T02:10Z yesterday.jsonl"
@@ -80,6 +81,9 @@ public final class ChangesCommand implements Callable<Integer> {
   private String service;
 
   @Mixin private ClusterOption cluster;
+
+  @Option(names = "--all", description = "Prints every line, not only the summary.")
+  private boolean isAll;
 
   @Option(names = "--json", description = "Prints JSON, with a chart and an example for each line.")
   private boolean isJson;
@@ -128,7 +132,7 @@ public final class ChangesCommand implements Callable<Integer> {
   }
 
   private String format() {
-    return isJson ? "json" : isPrompt ? "prompt" : "text";
+    return isJson ? "json" : isPrompt ? "prompt" : isAll ? "text" : "summary";
   }
 
   private String ofBackend() {

@@ -9,6 +9,7 @@ import io.meshspan.cli.CommandOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,21 +28,36 @@ final class ChangesCommandTest {
 
   @BeforeEach
   void writeSpans(@TempDir Path folder) throws IOException {
+    file = Files.write(folder.resolve("web.jsonl"), spans("GET /", 0, 1)).toString();
+  }
+
+  private static List<String> spans(String name, int from, int firstId) {
     List<String> lines = new ArrayList<>();
-    for (int second = 0; second < 150; second++) {
+    for (int second = from; second < 150; second++) {
       lines.add(
           """
           {"resourceSpans": [{"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "web"}}]},
-           "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "%<016x", "name": "GET /", "kind": 2,
+           "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "%<016x", "name": "%s", "kind": 2,
             "startTimeUnixNano": "%d000000000", "endTimeUnixNano": "%<d%s000000"}]}]}]}
           """
-              .formatted(second + 1, 1_790_000_000L + second, second < 100 ? "010" : "900"));
+              .formatted(
+                  second + firstId, name, 1_790_000_000L + second, second < 100 ? "010" : "900"));
     }
-    file = Files.write(folder.resolve("web.jsonl"), lines).toString();
+    return lines;
   }
 
   private CommandOutput changes(String arguments) {
     return CommandOutput.of(("changes " + arguments + " " + file).split(" +", -1));
+  }
+
+  @Test
+  void allUnfoldsWhatTheSummaryLeavesOut() throws IOException {
+    Files.write(Path.of(file), spans("GET /export", 100, 1000), StandardOpenOption.APPEND);
+
+    assertThat(changes("").out())
+        .contains(LINE, "1 more line with --all.")
+        .doesNotContain("/export");
+    assertThat(changes("--all").out()).contains(LINE, "GET /export, 50 times");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.Change;
 import io.meshspan.query.changes.ChangeReport;
 import io.meshspan.query.changes.ChangeType;
+import io.meshspan.query.changes.Focus;
 import io.meshspan.query.protocols.Groups;
 import io.meshspan.query.protocols.NodeRoles;
 import io.meshspan.store.SpanStore;
@@ -51,7 +52,7 @@ final class LeaderAgreementTest {
   private static final long START = 1_800_000_000L * SECOND;
   private static final Pattern OF_GROUP = Pattern.compile(" (raft\\.(status|commit)|mesh\\.view) ");
   private static final Pattern NEW_LEADER =
-      Pattern.compile("(?:leader|coordinator)\\.id [^,]*→ ([^,]+)");
+      Pattern.compile("(?:new \\w+: [^,]*→|lost its \\w+) (.+?)(?:,| for \\d| \\(|$)");
 
   /**
    * Three members of JGroups 5.5.7. The coordinator is killed and restarts; later one is paused.
@@ -166,10 +167,18 @@ final class LeaderAgreementTest {
 
   private Set<String> leadersOfReport(TimeRange range) {
     Set<String> named = new TreeSet<>();
-    for (Change line : ChangeReport.of(queries, range, Optional.empty(), List.of()).changes()) {
+    for (Change line :
+        ChangeReport.of(queries, range, Optional.empty(), List.of(), Focus.NONE).changes()) {
       Matcher matcher = NEW_LEADER.matcher(line.text());
-      if (line.type() == ChangeType.STATE && matcher.find()) {
-        named.add(matcher.group(1));
+      boolean isInRange =
+          (line.text().startsWith("lost")
+                  ? line.until().orElse(Long.MAX_VALUE)
+                  : line.until().or(line::at).orElse(0L))
+              >= range.startEpochNanos();
+      if (line.type() == ChangeType.STATE && isInRange && matcher.find()) {
+        // A line without an end is of a node that still has no leader, or of a single election.
+        named.add(
+            line.until().isEmpty() && line.text().startsWith("lost") ? "none" : matcher.group(1));
       }
     }
     assertThat(named).as("lines about the leader in %s", range).isNotEmpty();

@@ -23,6 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangesPageTest {
   private static final String ERROR = "<b>pool</b> is closed";
 
+  private static final String SPAN =
+      """
+          {"resourceSpans": [{"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "web"}}]},
+           "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "%<016x", "name": "%s",
+            "startTimeUnixNano": "%d000000000", "endTimeUnixNano": "%<d001000000",
+            "status": {"code": %d, "message": "%s"}}]}]}]}
+          """;
+
   private final PageUnderTest page = PageUnderTest.ofNothing();
   private final Chromium chromium;
   private final Person person;
@@ -33,14 +41,10 @@ class ChangesPageTest {
     Client client = new Client(page.backend());
     long now = Instant.now().getEpochSecond();
     for (int ago = 300; ago > 0; ago--) {
-      client.postJson(
-          """
-          {"resourceSpans": [{"resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "web"}}]},
-           "scopeSpans": [{"spans": [{"traceId": "%032x", "spanId": "%<016x", "name": "GET /",
-            "startTimeUnixNano": "%d000000000", "endTimeUnixNano": "%<d001000000",
-            "status": {"code": %d, "message": "%s"}}]}]}]}
-          """
-              .formatted(ago, now - ago, ago > 60 ? 0 : 2, ERROR));
+      client.postJson(SPAN.formatted(ago, "GET /", now - ago, ago > 60 ? 0 : 2, ERROR));
+      if (ago <= 20) {
+        client.postJson(SPAN.formatted(1000 + ago, "GET /export", now - ago, 0, ""));
+      }
     }
     FailedCycle.send(page.backend(), "oslo", Instant.now());
   }
@@ -69,6 +73,17 @@ class ChangesPageTest {
 
     person.seesAtAddress("/trace/");
     person.hasNoComplaintFromTheBrowser();
+  }
+
+  @Test
+  void theLinesOutsideOfTheSummaryUnfold() {
+    person.opens("/changes?service=web");
+    person.sees("1 related line");
+    assertThat(person.ask("all(document, '.folded')[0].open")).isEqualTo(false);
+
+    person.clicks(".folded > summary");
+
+    person.sees("GET /export, 20 times");
   }
 
   @Test

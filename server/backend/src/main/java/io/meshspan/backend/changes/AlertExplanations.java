@@ -6,6 +6,7 @@ import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.NotFoundException;
+import io.meshspan.query.changes.Change;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,13 +23,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Gives alerts the first lines of their change reports, and the model's suggestions. */
+/** Gives alerts the summaries of their change reports, and the model's suggestions. */
 public final class AlertExplanations implements Explanations, AutoCloseable {
   /** Alerts wait this long for their reports. A later one causes an update. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  /** Most causes are in these lines, and a chat message has no room for more. */
-  private static final int MAX_LINES = 5;
 
   private static final int MAX_LINE = 300;
 
@@ -92,7 +90,7 @@ public final class AlertExplanations implements Explanations, AutoCloseable {
               .withoutLogTexts()
               .changes()
               .stream()
-              .limit(MAX_LINES)
+              .filter(Change::inSummary)
               .map(each -> CodeNames.line(each.sentence(), MAX_LINE))
               .toList());
     } catch (NotFoundException e) {

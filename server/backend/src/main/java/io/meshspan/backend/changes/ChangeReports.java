@@ -2,18 +2,24 @@ package io.meshspan.backend.changes;
 
 import io.meshspan.diagnosis.FindingSource;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagnosis.finding.FindingReport;
+import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.incident.Incident;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.support.Texts;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.model.names.KindNames;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.ChangeReport;
+import io.meshspan.query.changes.Focus;
 import io.meshspan.query.protocols.Meshes;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.node.MeshId;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +44,10 @@ public record ChangeReports(
 
   /** The cause of a long incident is at its beginning. */
   private static final long MAX_LENGTH = 10 * Times.MINUTE;
+
+  /** Like invariants, these kinds compare the spans of several nodes. */
+  private static final Set<String> DISAGREEMENTS =
+      Set.of(KindNames.CLOCK_SKEW, KindNames.LOST_RECORDS);
 
   /** Takes the current findings and settings of a backend. */
   public static ChangeReports of(
@@ -71,7 +81,7 @@ public record ChangeReports(
             .reduce(since - Math.max(0, lead), Math::max);
     long foundAt = Math.max(since, incident.root().foundAt());
     long end = Math.min(incident.until().orElse(now) + TAIL, foundAt + MAX_LENGTH);
-    ChangeReport report = report(start, end, mesh, service, earlier);
+    ChangeReport report = report(start, end, mesh, service, earlier, Stream.of(incident));
     return new Changes(report, Optional.of(describer.describe(incident)));
   }
 
@@ -89,7 +99,15 @@ public record ChangeReports(
             ? range.startEpochNanos()
             : Math.max(range.startEpochNanos(), earliest + stored / 4);
     List<TimeRange> earlier = incidentsBefore(start, mesh, 0);
-    ChangeReport report = report(start, range.endEpochNanos(), mesh, service, earlier);
+    ChangeReport report =
+        report(
+            start,
+            range.endEpochNanos(),
+            mesh,
+            service,
+            earlier,
+            alerts(mesh)
+                .filter(it -> it.since() >= start - TAIL && it.since() <= range.endEpochNanos()));
     mesh.filter(any -> report.nodes().isEmpty()).ifPresent(this::requireStored);
     return new Changes(report, Optional.empty());
   }
@@ -134,11 +152,31 @@ public record ChangeReports(
       long end,
       Optional<MeshId> mesh,
       Optional<String> service,
-      List<TimeRange> earlier) {
+      List<TimeRange> earlier,
+      Stream<Incident> incidents) {
     service.ifPresent(name -> require("service", name, queries.services()));
     long last = Math.max(0, Math.min(end, now));
     TimeRange range = new TimeRange(Math.max(0, Math.min(start, last)), last);
-    return ChangeReport.of(mesh.map(queries::inMesh).orElse(queries), range, service, earlier);
+    return ChangeReport.of(
+        mesh.map(queries::inMesh).orElse(queries), range, service, earlier, focusOf(incidents));
+  }
+
+  private Focus focusOf(Stream<Incident> incidents) {
+    Set<String> words = new HashSet<>();
+    List<Focus.Disagreement> disagreements = new ArrayList<>();
+    for (Finding root : incidents.map(Incident::root).toList()) {
+      FindingReport it = root.report();
+      words.addAll(it.subjectTexts());
+      it.evidence().forEach(span -> words.add(span.name()));
+      if (!describer.kindOf(root).invariants().isEmpty() || DISAGREEMENTS.contains(it.kind())) {
+        List<String> own = it.nodes().toList();
+        List<String> nodes =
+            own.isEmpty() ? it.evidence().stream().map(SpanRef::node).toList() : own;
+        Optional<Long> until = root.until().stream().boxed().findFirst();
+        disagreements.add(new Focus.Disagreement(nodes, it.since(), until, it.sentence()));
+      }
+    }
+    return new Focus(words, disagreements);
   }
 
   private void requireStored(MeshId mesh) {
@@ -164,11 +202,15 @@ public record ChangeReports(
 
   /** The times of the other incidents that have alerted, and began before a time. */
   private List<TimeRange> incidentsBefore(long time, Optional<MeshId> mesh, long except) {
-    return Incident.of(findings.stream().filter(it -> !it.isWithdrawn()).toList()).stream()
+    return alerts(mesh)
         .filter(each -> each.id() != except && each.since() < time)
-        .filter(each -> each.findings().stream().anyMatch(it -> isAlertIn(mesh, it)))
         .map(it -> new TimeRange(it.since(), Math.max(it.since(), it.until().orElse(now)) + TAIL))
         .toList();
+  }
+
+  private Stream<Incident> alerts(Optional<MeshId> mesh) {
+    return Incident.of(findings.stream().filter(it -> !it.isWithdrawn()).toList()).stream()
+        .filter(each -> each.findings().stream().anyMatch(it -> isAlertIn(mesh, it)));
   }
 
   private static boolean isAlertIn(Optional<MeshId> mesh, Finding finding) {

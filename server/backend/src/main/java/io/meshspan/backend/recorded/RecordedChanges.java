@@ -57,7 +57,7 @@ public final class RecordedChanges implements AutoCloseable {
   /**
    * Reports on an incident, or else on the time between two bounds, by default those of the spans.
    *
-   * @param format {@code json}, {@code prompt} or {@code text}, as in the route
+   * @param format {@code json}, {@code prompt}, {@code summary} or {@code text}, as in the route
    * @throws NoSuchElementException if the incident, the time, the cluster or the service has no
    *     spans
    */
@@ -92,6 +92,7 @@ public final class RecordedChanges implements AutoCloseable {
       return switch (format) {
         case "json" -> ChangesApi.toJson(changes);
         case "prompt" -> changes.prompt();
+        case "summary" -> changes.report().summaryText(ZoneId.systemDefault());
         default -> changes.report().text(ZoneId.systemDefault());
       };
     } catch (NotFoundException e) {

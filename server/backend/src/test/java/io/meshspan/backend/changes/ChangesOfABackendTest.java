@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ChangesOfABackendTest {
   private static final String ROUTE = "/api/meshspan/changes?";
-  private static final String LINE = "web: GET / failed 60 of ";
+  private static final String LINE = "web: pool is closed: GET / failed 60 of ";
 
   private final long now = Instant.now().getEpochSecond();
   private Backend backend;

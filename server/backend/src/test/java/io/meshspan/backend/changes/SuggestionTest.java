@@ -23,12 +23,15 @@ final class SuggestionTest {
           0,
           1,
           List.of("kv"),
+          List.of(),
           List.of(line(1, "-Xmx: 2g → 64m"), line(2, "GC pause"), line(3, "WARN")),
           List.of());
 
   private static Change line(int number, String text) {
     return new Change(
         number,
+        number,
+        true,
         Optional.of(0L),
         Optional.empty(),
         ChangeType.SETTING,

@@ -16,6 +16,7 @@ import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.Change;
 import io.meshspan.query.changes.ChangeReport;
 import io.meshspan.query.changes.ChangeType;
+import io.meshspan.query.changes.Focus;
 import io.meshspan.query.heatmap.Heatmap;
 import io.meshspan.query.heatmap.MatchingSpans;
 import io.meshspan.query.protocols.Rates;
@@ -110,7 +111,9 @@ final class FailedRequestsTest {
   }
 
   private static List<String> errorLines(QueryService queries, String service, TimeRange range) {
-    return ChangeReport.of(queries, range, Optional.of(service), List.of()).changes().stream()
+    return ChangeReport.of(queries, range, Optional.of(service), List.of(), Focus.NONE)
+        .changes()
+        .stream()
         .filter(each -> each.type() == ChangeType.FAILING)
         .map(Change::text)
         .toList();
@@ -220,6 +223,6 @@ final class FailedRequestsTest {
     assertThat(errorLines(queries, "shop", range))
         .singleElement()
         .asString()
-        .startsWith("GET /orders/{id} " + line);
+        .startsWith(line.replaceFirst("(.*): (.*)", "$2: GET /orders/{id} $1"));
   }
 }

@@ -122,7 +122,7 @@ public final class IncidentDescriber {
     return kind == null ? report.title() : kind.title();
   }
 
-  private FindingKind kindOf(Finding finding) {
+  public FindingKind kindOf(Finding finding) {
     return kinds.get(finding.report().kind());
   }
 

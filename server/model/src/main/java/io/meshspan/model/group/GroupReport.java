@@ -165,6 +165,11 @@ public record GroupReport(
     return key.equals(MESH_MEMBERS) || key.equals(RAFT_VOTERS);
   }
 
+  /** Whether this attribute changes with each election. */
+  public static boolean isElectionKey(String key) {
+    return key.equals(RAFT_ROLE) || key.equals(RAFT_TERM);
+  }
+
   public boolean leads() {
     return role == Role.LEADER;
   }

@@ -1,7 +1,6 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
-import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
@@ -95,9 +94,7 @@ final class AttributeSeries {
         || Arrays.stream(values).allMatch(it -> Objects.equals(it, values[0]))) {
       return Optional.empty();
     } else if (!key.isNumber()) {
-      // A new leader is a change, even after earlier elections.
-      int usual = GroupReport.isLeaderKey(key.name()) ? baseline.length : MAX_TRANSITIONS;
-      return state(isStatus ? usual : 0);
+      return state(isStatus ? MAX_TRANSITIONS : 0);
     }
     double[] numbers = new double[times.length];
     Arrays.setAll(numbers, i -> Declarations.numberOf(values[i]));
@@ -153,8 +150,18 @@ final class AttributeSeries {
                 .toList());
     IntToDoubleFunction charted =
         i -> key.isNumber() ? Declarations.numberOf(values[i]) : isOther.test(i) ? 1 : 0;
+    // A state that is no longer reported has ended.
+    int last = others.getMax();
+    while (last >= others.getMin() && last >= start && values[last] == null) {
+      last--;
+    }
     return Optional.of(
-        shifted(key.isNumber() ? "" : text, text, others.getMin(), others.getMax(), charted));
+        shifted(
+            key.isNumber() ? "" : text,
+            text,
+            others.getMin(),
+            Math.max(last, others.getMin()),
+            charted));
   }
 
   /** Of members, the number and the change: a shortened list would hide who came or went. */

@@ -15,6 +15,7 @@ import java.util.function.Function;
  * One line of a change report.
  *
  * @param number its position, from 1
+ * @param story the number of its story's first line
  * @param at its onset, by the clock of its first node; empty for a standing difference
  * @param until empty if it lasts, or was a single event
  * @param nodes in the order of their onsets; the figures are those of the first
@@ -24,6 +25,8 @@ import java.util.function.Function;
  */
 public record Change(
     int number,
+    int story,
+    boolean inSummary,
     @Json.UnixNano Optional<Long> at,
     @Json.UnixNano Optional<Long> until,
     ChangeType type,
@@ -42,19 +45,26 @@ public record Change(
    */
   public record Chart(String title, List<Float> values) {}
 
-  Change numbered(int position) {
-    return new Change(position, at, until, type, nodes, where, text, logText, chart, trace, stack);
+  Change placed(int position, int first, boolean isShown) {
+    return new Change(
+        position, first, isShown, at, until, type, nodes, where, text, logText, chart, trace,
+        stack);
   }
 
   Change withoutLogText() {
     return logText.isEmpty()
         ? this
-        : new Change(number, at, until, type, nodes, where, text, "", chart, trace, "");
+        : new Change(
+            number, story, inSummary, at, until, type, nodes, where, text, "", chart, trace, "");
   }
 
   /** Its line without the number, in UTC and with single spaces. */
   public String sentence() {
-    return line(ZoneOffset.UTC, false).strip().replaceFirst("\\d+ +", "").replaceAll(" +", " ");
+    return placed(0, 0, false)
+        .line(ZoneOffset.UTC, false)
+        .strip()
+        .replaceFirst("\\d+ +", "")
+        .replaceAll(" +", " ");
   }
 
   /** For example {@code 1 21:27:01.9 stopped inventory: Feed.refresh: 0.3/s → 0/s}. */
@@ -64,9 +74,10 @@ public record Change(
     Function<Long, String> time = nanos -> clock.format(Instant.EPOCH.plusNanos(nanos));
     return String.format(
         Locale.ROOT,
-        "%2d  %-10s  %-8s  %s: %s%s%s",
+        "%2d  %-10s  %s%-8s  %s: %s%s%s",
         number,
         at.map(time).orElse("throughout"),
+        story == number ? "" : "↳ ",
         type.label(),
         where,
         text,
@@ -76,6 +87,6 @@ public record Change(
 
   /** The characters that its line takes, at most. */
   int size() {
-    return line(ZoneOffset.UTC, true).length() + 2;
+    return line(ZoneOffset.UTC, true).length() + 4;
   }
 }

@@ -17,7 +17,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +36,8 @@ import java.util.stream.Stream;
  * @param mesh empty for all, like {@code service}
  * @param from the start of the baseline, and of the charts
  * @param nodes the names of all nodes that sent spans
- * @param changes in the order of their onsets, and then the standing differences
+ * @param warnings sentences on why the report may be incomplete
+ * @param changes story by story, the likeliest origin first
  * @param summary sentences on what is unchanged, was not observed, and was left out
  */
 public record ChangeReport(
@@ -45,6 +48,7 @@ public record ChangeReport(
     @Json.UnixNano long end,
     long stepNanos,
     List<String> nodes,
+    List<String> warnings,
     List<Change> changes,
     List<String> summary) {
 
@@ -85,7 +89,11 @@ public record ChangeReport(
    * @param incidents earlier times of trouble, which are left out of the baseline
    */
   public static ChangeReport of(
-      QueryService queries, TimeRange range, Optional<String> service, List<TimeRange> incidents) {
+      QueryService queries,
+      TimeRange range,
+      Optional<String> service,
+      List<TimeRange> incidents,
+      Focus focus) {
     Window window = new Window(range, queries.earliestStart().orElse(Long.MAX_VALUE), incidents);
     ChangeScan scan = new ChangeScan(queries, service, window);
     SettingChanges settings = new SettingChanges(scan);
@@ -99,11 +107,28 @@ public record ChangeReport(
     scan.facts.removeIf(each -> !isCounted && OF_ABSENCE.contains(each.type));
 
     Function<Node, String> names = scan.names();
-    List<Change> lines = new ArrayList<>(Lines.of(scan.facts, window, names));
-    List<String> summary = summaryOf(scan, shorten(lines));
-    List<Change> numbered =
-        IntStream.range(0, lines.size()).mapToObj(i -> lines.get(i).numbered(i + 1)).toList();
-
+    for (Focus.Disagreement each : focus.disagreements()) {
+      scan.nodes().stream()
+          .filter(it -> each.nodes().contains(it.mesh.local(names.apply(it))))
+          .map(it -> scan.add(ChangeType.DIFFERS, each, it, each.since(), each.text()))
+          .forEach(it -> it.until(each.until()).rank(Rank.CAUSE).weight(3));
+    }
+    Stories stories = new Stories(new Lines(scan, names).all(), window, focus.words());
+    List<Line> lines = stories.inOrder();
+    Map<ChangeType, Integer> removed = shorten(lines, stories);
+    List<Change> numbered = new ArrayList<>();
+    Map<Line, Integer> firsts = new HashMap<>();
+    for (Line each : lines) {
+      int number = numbered.size() + 1;
+      int story = firsts.computeIfAbsent(stories.originOf(each), any -> number);
+      numbered.add(each.change.placed(number, story, stories.isInSummary(each)));
+    }
+    List<String> summary = summaryOf(scan, removed);
+    if (!scan.truncated.isEmpty()) {
+      scan.notes.add(
+          sentence(
+              "Some ", scan.truncated, " were not compared. Choose a service or a shorter range."));
+    }
     return new ChangeReport(
         queries.mesh(),
         service,
@@ -112,7 +137,8 @@ public record ChangeReport(
         window.end,
         window.step,
         scan.nodes().stream().map(names).distinct().sorted().toList(),
-        numbered,
+        List.copyOf(scan.notes),
+        List.copyOf(numbered),
         summary);
   }
 
@@ -155,23 +181,21 @@ public record ChangeReport(
     resources.report();
   }
 
-  /**
-   * Removes the latest lines of the types that take the most room, until the rest fits. Returns how
-   * many it removed of each type.
-   */
-  private static Map<ChangeType, Integer> shorten(List<Change> lines) {
-    Map<ChangeType, Integer> sizes = new EnumMap<>(ChangeType.class);
+  /** Removes the least important lines until the rest fits, and counts them by type. */
+  private static Map<ChangeType, Integer> shorten(List<Line> lines, Stories stories) {
     Map<ChangeType, Integer> removed = new EnumMap<>(ChangeType.class);
-    lines.forEach(each -> sizes.merge(each.type(), each.size(), Integer::sum));
-    while (sizes.values().stream().mapToInt(each -> each).sum() > MAX_CHARACTERS - RESERVED) {
-      ChangeType largest = Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
-      int last = lines.size() - 1;
-      while (lines.get(last).type() != largest) {
-        last--;
+    Set<Line> kept = new HashSet<>();
+    int size = RESERVED;
+    for (Line each :
+        lines.stream().sorted(Comparator.comparingDouble(it -> -stories.priorityOf(it))).toList()) {
+      size += each.change.size();
+      if (size <= MAX_CHARACTERS) {
+        kept.add(each);
+      } else {
+        removed.merge(each.fact.type, 1, Integer::sum);
       }
-      sizes.merge(largest, -lines.remove(last).size(), Integer::sum);
-      removed.merge(largest, 1, Integer::sum);
     }
+    lines.retainAll(kept);
     return removed;
   }
 
@@ -196,16 +220,11 @@ public record ChangeReport(
     }
     List<String> omitted =
         removed.entrySet().stream().map(it -> it.getValue() + " " + it.getKey().label()).toList();
-    return Stream.concat(
-            Stream.of(
-                sentence("Unchanged: ", unchanged, "."),
-                sentence("Not observed: ", unobserved, "."),
-                sentence("Later lines left out: ", omitted, "."),
-                sentence(
-                    "Some ",
-                    scan.truncated,
-                    " were not compared. Choose a service or a shorter range.")),
-            scan.notes.stream())
+    // What was not read in time is neither unchanged nor missing.
+    return Stream.of(
+            scan.hasTime() ? sentence("Unchanged: ", unchanged, ".") : "",
+            scan.hasTime() ? sentence("Not observed: ", unobserved, ".") : "",
+            sentence("Less important lines left out: ", omitted, "."))
         .filter(each -> !each.isEmpty())
         .toList();
   }
@@ -217,11 +236,21 @@ public record ChangeReport(
   /** The report for receivers outside of the backend. */
   public ChangeReport withoutLogTexts() {
     List<Change> lines = changes.stream().map(Change::withoutLogText).toList();
-    return new ChangeReport(mesh, service, from, start, end, stepNanos, nodes, lines, summary);
+    return new ChangeReport(
+        mesh, service, from, start, end, stepNanos, nodes, warnings, lines, summary);
   }
 
-  /** The report as lines of plain text, with at most {@link #MAX_CHARACTERS}. */
+  /** All lines as plain text, with at most {@link #MAX_CHARACTERS}. */
   public String text(ZoneId zone) {
+    return text(zone, true);
+  }
+
+  /** The lines of the summary as plain text, and the number of the others. */
+  public String summaryText(ZoneId zone) {
+    return text(zone, false);
+  }
+
+  private String text(ZoneId zone, boolean isWhole) {
     boolean hasDays = end - start > Duration.ofHours(12).toNanos();
     DateTimeFormatter day = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(zone);
     DateTimeFormatter last =
@@ -238,13 +267,22 @@ public record ChangeReport(
         start == from
             ? ", without a baseline\n"
             : ", compared with the " + Words.duration(start - from) + " before\n");
-    if (!nodes.isEmpty()) {
+    warnings.forEach(each -> text.append(each).append('\n'));
+    if (isWhole && !nodes.isEmpty()) {
       text.append("Nodes: ")
           .append(CodeNames.line(Words.list(nodes, MAX_NODES, ", "), 300))
           .append('\n');
     }
-    changes.forEach(each -> text.append(each.line(zone, hasDays)).append('\n'));
-    return text.append(changes.isEmpty() && !nodes.isEmpty() ? "Nothing has changed. " : "")
+    List<Change> shown = changes.stream().filter(it -> isWhole || it.inSummary()).toList();
+    shown.forEach(each -> text.append(each.line(zone, hasDays)).append('\n'));
+    int folded = changes.size() - shown.size();
+    if (shown.isEmpty() && !nodes.isEmpty() && warnings.isEmpty()) {
+      text.append(folded == 0 ? "Nothing has changed. " : "Nothing unusual. ");
+    }
+    return text.append(
+            folded == 0
+                ? ""
+                : "%d more line%s with --all. ".formatted(folded, folded > 1 ? "s" : ""))
         .append(String.join(" ", summary))
         .append('\n')
         .toString();

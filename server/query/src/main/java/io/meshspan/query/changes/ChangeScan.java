@@ -61,6 +61,7 @@ final class ChangeScan {
   private final Optional<String> service;
   private final Deadline deadline;
   private final Map<NodeKey, Node> nodes = new LinkedHashMap<>();
+  private final Map<Object, List<Node>> replicas = new HashMap<>();
   private final IdentityHashMap<Resource, Map<String, Node>> byResource = new IdentityHashMap<>();
 
   /** What a report can observe. */
@@ -161,7 +162,7 @@ final class ChangeScan {
                   queries.nodes().keyOf(process, nodeId),
                   key ->
                       hasRoom(nodes.size(), MAX_NODES, "nodes")
-                          ? new Node(resource, nodeId, window.steps)
+                          ? new Node(resource, nodeId, key.isNamed(), window.steps)
                           : null);
             });
   }
@@ -174,6 +175,14 @@ final class ChangeScan {
 
   Collection<Node> nodes() {
     return nodes.values();
+  }
+
+  /** The nodes of a node's service, including itself. Call it once all are known. */
+  List<Node> replicasOf(Node node) {
+    if (replicas.isEmpty()) {
+      replicas.putAll(grouped(nodes().stream(), it -> List.of(it.mesh, it.service())));
+    }
+    return replicas.getOrDefault(List.of(node.mesh, node.service()), List.of(node));
   }
 
   /** Adds a fact, and returns it for its details. */

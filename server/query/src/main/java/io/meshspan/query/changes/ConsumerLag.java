@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class ConsumerLag {
   /** Like an attribute of a group's status, with the records that are unread in each partition. */
   static final Declarations.Key KEY =
-      new Declarations.Key("lag", "lag", "int[]", "{record}", false);
+      new Declarations.Key("lag", "lag", "int[]", "{record}", false, "");
 
   private record Partition(MeshId mesh, String name) {}
 

@@ -2,6 +2,8 @@ package io.meshspan.query.changes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.AttributeNames;
+import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +31,26 @@ final class Declarations {
           ".*\\.((peer|follower|broker|next_hop|group|client)\\.id|(group|table|model)\\.name|client\\.user|directory"
               + "|controller)");
 
+  /** The enums that say whether all is well. */
+  private static final Pattern STATE = Pattern.compile("\\.(outcome|state|reached|valid)$");
+
+  /** Hashes and random IDs. */
+  private static final Pattern OPAQUE =
+      Pattern.compile("(0x|hmac:)?[0-9a-f]{12,}|(0x|hmac:)[0-9a-f]+");
+
   /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol"
+          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol|.*\\.(round|cycle\\.number)"
               + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.(?!end|committed).*)");
 
-  /** An attribute of a span. */
-  record Key(String name, String label, String type, String unit, boolean isSubject) {
+  /**
+   * An attribute of a span.
+   *
+   * @param usual the value of an enum in a healthy system: its first
+   */
+  record Key(String name, String label, String type, String unit, boolean isSubject, String usual) {
+
     boolean isNumber() {
       return type.startsWith("int") || type.equals("double");
     }
@@ -56,15 +71,33 @@ final class Declarations {
   private final Map<String, List<Key>> spans = new HashMap<>();
   private final Map<String, List<Key>> events = new TreeMap<>();
 
+  private final Map<String, Rank> problems = new HashMap<>();
+
   Declarations(FamilyClassifier classifier) {
     JsonNode registry = classifier.registry().read();
     JsonNode attributes = registry.path("attributes");
-    registry.path("spans").forEachEntry((name, it) -> spans.put(name, keysOf(it, attributes)));
-    registry.path("events").forEachEntry((name, it) -> events.put(name, keysOf(it, attributes)));
+    registry
+        .path("spans")
+        .forEachEntry((name, it) -> spans.put(name, keysOf(name, it, attributes)));
+    registry
+        .path("events")
+        .forEachEntry((name, it) -> events.put(name, keysOf(name, it, attributes)));
     events.remove(SpanActivity.EVENT);
+    for (JsonNode kind : registry.path("findings")) {
+      for (JsonNode each : kind.path("evidence")) {
+        // A condition on a value does not make the span itself a problem.
+        if (Stream.of("attribute", "slow", "unique", "converges").noneMatch(each::has)) {
+          Rank rank = kind.path("role").asText().equals("harm") ? Rank.SIGN : Rank.CAUSE;
+          problems.merge(
+              each.path(each.has("event") ? "event" : "span").asText(),
+              rank,
+              BinaryOperator.maxBy(Rank::compareTo));
+        }
+      }
+    }
   }
 
-  private static List<Key> keysOf(JsonNode declared, JsonNode attributes) {
+  private static List<Key> keysOf(String owner, JsonNode declared, JsonNode attributes) {
     String prefixes =
         "^(" + Pattern.quote(declared.path("family").asText()) + "|mesh|messaging)\\.";
     return declared.path("attributes").findValuesAsText("name").stream()
@@ -73,11 +106,20 @@ final class Declarations {
             name ->
                 new Key(
                     name,
-                    name.replaceFirst(prefixes, ""),
+                    labelOf(name.replaceFirst(prefixes, ""), owner),
                     attributes.path(name).path("type").asText(),
                     attributes.path(name).path("unit").asText(),
-                    SUBJECT.matcher(name).matches()))
+                    SUBJECT.matcher(name).matches(),
+                    attributes.path(name).path("members").path(0).path("value").asText("true")))
         .toList();
+  }
+
+  /** For example {@code state} for {@code link.state} of a {@code link_change}. */
+  private static String labelOf(String name, String owner) {
+    String[] parts = Words.of(name).split(" ", 2);
+    return parts.length > 1 && Words.of(owner).contains(parts[0])
+        ? labelOf(parts[1], owner)
+        : Words.of(name);
   }
 
   /** Whether spans with this name are periodic reports, rather than operations. */
@@ -87,6 +129,31 @@ final class Declarations {
 
   boolean isTyped(String name) {
     return spans.containsKey(name);
+  }
+
+  /**
+   * That of a new span or event: minor, unless it is evidence of a finding or has a bad outcome.
+   */
+  Rank rankOf(String name, SpanFields fields) {
+    if (name.equals(SpanNames.MESH_LINK_CHANGE)) {
+      String state = fields.text(AttributeNames.MESH_LINK_STATE);
+      return state.equals(EnumValues.MESH_LINK_STATE_UP)
+              || state.equals(EnumValues.MESH_LINK_STATE_UNUSED)
+          ? Rank.MINOR
+          : Rank.CAUSE;
+    }
+    List<Key> states =
+        keysOf(name).stream()
+            .filter(
+                it ->
+                    it.isEnum() && STATE.matcher(it.name()).find() && fields.get(it.name()) != null)
+            .toList();
+    Rank declared = problems.getOrDefault(name, Rank.MINOR);
+    return states.isEmpty()
+        ? declared
+        : states.stream().allMatch(it -> fields.text(it.name()).equals(it.usual()))
+            ? Rank.MINOR
+            : declared == Rank.CAUSE ? declared : Rank.HARM;
   }
 
   /** Empty for a span that is not typed. */
@@ -107,16 +174,28 @@ final class Declarations {
     return events.keySet();
   }
 
-  /** For example {@code (follower.id=n2)}; "" if the span has no subject. */
+  /** For example {@code (follower n2)}; "" if the span has no subject. */
   String subjectOf(String name, SpanFields fields) {
     StringJoiner subject = new StringJoiner(", ", "(", ")").setEmptyValue("");
     for (Key key : keysOf(name)) {
       AttributeValue value = key.isSubject() ? fields.get(key.name()) : null;
       if (value != null && !value.text().isEmpty()) {
-        subject.add(key.label() + "=" + value.text());
+        subject.add(key.label().replaceFirst(".* ", "") + " " + value.text());
       }
     }
     return subject.toString();
+  }
+
+  /** The consumer group, client, table or the like that a span is about; "" for a node. */
+  String topicOf(String name, SpanFields fields) {
+    return keysOf(name).stream()
+        .filter(
+            it ->
+                it.isSubject()
+                    && !it.name().matches(".*\\.(peer|follower|broker|next_hop|group)\\.id"))
+        .map(it -> fields.text(it.name()))
+        .findFirst()
+        .orElse("");
   }
 
   /** The attributes of typed spans or events, without their subject. */
@@ -127,6 +206,7 @@ final class Declarations {
           all.stream()
               .map(it -> it.get(key.name()))
               .filter(it -> it != null && !it.text().isEmpty())
+              .filter(it -> key.isNumber() || !OPAQUE.matcher(it.text()).matches())
               .distinct()
               .toList();
       if (values.isEmpty() || (key.isSubject() && isTyped(name))) {
@@ -136,14 +216,18 @@ final class Declarations {
         DoubleSummaryStatistics range =
             values.stream().mapToDouble(Declarations::numberOf).summaryStatistics();
         String lowest = values.size() > 1 ? key.amount(range.getMin()) + " to " : "";
-        parts.add(key.label() + "=" + lowest + key.amount(range.getMax()));
+        parts.add(key.label() + " " + lowest + key.amount(range.getMax()));
       } else {
         String shown =
-            values.stream().map(Words::value).sorted().limit(2).collect(Collectors.joining("|"));
-        parts.add(key.label() + "=" + shown + (values.size() > 2 ? "|…" : ""));
+            values.stream()
+                .map(it -> key.isEnum() ? Words.of(it.text()) : Words.value(it))
+                .sorted()
+                .limit(2)
+                .collect(Collectors.joining(" or "));
+        parts.add(key.label() + " " + shown + (values.size() > 2 ? " or …" : ""));
       }
     }
-    return CodeNames.line(String.join(" ", parts), 320);
+    return CodeNames.line(String.join(", ", parts), 320);
   }
 
   /** The value of a number, or the largest of a list. Returns 0 for anything else. */

@@ -31,6 +31,7 @@ final class EpisodeChanges {
   /** The agent finds the counters without a role by itself, and many of them have short bursts. */
   private static final int MIN_GUESSED_INTERVALS = 3;
 
+  private static final int GUESSED_FACTOR = 20;
   private static final int MAX_EPISODES = 10_000;
   private static final int MAX_UNFINISHED = 20;
 
@@ -43,7 +44,13 @@ final class EpisodeChanges {
    * @param isSevere whether it is listed even if it began long ago
    */
   private record Reading(
-      ChangeType type, String key, long since, double value, String measure, boolean isSevere) {}
+      ChangeType type,
+      String key,
+      long since,
+      double value,
+      String measure,
+      boolean isSevere,
+      Rank rank) {}
 
   private record Key(ChangeType type, String key, Node node) {}
 
@@ -58,6 +65,7 @@ final class EpisodeChanges {
     Reading peak;
     long peakAt;
     String text;
+    String source;
     String stack = "";
     TraceId trace;
   }
@@ -74,7 +82,6 @@ final class EpisodeChanges {
   void addStall(Node node, SpanCursor span, SpanFields fields) {
     StallReport stall = StallReport.read(span.startEpochNanos(), fields);
     String stack = RuntimeScan.stack(fields, AttributeNames.CODE_STACKTRACE);
-    String ownerStack = RuntimeScan.stack(fields, AttributeNames.RUNTIME_LOCK_OWNER_STACKTRACE);
     boolean isDeadlock = stall.activity().equals(EnumValues.RUNTIME_STALL_ACTIVITY_DEADLOCK);
     String thread = CodeNames.line(stall.thread(), 60);
     String threads =
@@ -90,19 +97,17 @@ final class EpisodeChanges {
             stall.since(),
             (double) stall.threads(),
             "threads",
-            isDeadlock),
+            isDeadlock,
+            Rank.CAUSE),
         () ->
             threads
                 + " "
                 + stall.doing()
-                + Words.frames(stack, stall.function())
                 + " for "
                 + Words.duration(stall.lastAt() - stall.since())
                 + (stall.owner().isEmpty()
                     ? ""
-                    : "."
-                        + stall.aboutOwner().replaceFirst("\\.$", "")
-                        + Words.frames(ownerStack, stall.ownerFunction())),
+                    : "." + stall.aboutOwner().replaceFirst("\\.$", "")),
         stack);
   }
 
@@ -120,14 +125,11 @@ final class EpisodeChanges {
             busy.since(),
             nanos / 1e9,
             "seconds busy",
-            false),
+            false,
+            Rank.SIGN),
         () ->
-            "thread %s has been busy for %s, and was last seen %s%s"
-                .formatted(
-                    thread,
-                    Words.duration(nanos),
-                    busy.doing(),
-                    Words.frames(stack, busy.function())),
+            "thread %s has been busy for %s, and was last seen %s"
+                .formatted(thread, Words.duration(nanos), busy.doing()),
         stack);
   }
 
@@ -138,9 +140,25 @@ final class EpisodeChanges {
         node,
         span,
         new Reading(
-            ChangeType.RESOURCE, lack.id(), lack.since(), lack.value(), lack.title(), isSevere),
+            ChangeType.RESOURCE,
+            lack.id(),
+            lack.since(),
+            lack.value(),
+            lack.title(),
+            isSevere,
+            rankOf(lack)),
         () -> lack.words().replaceFirst("\\.$", ""),
         "");
+  }
+
+  /** A host is busy for many reasons. A process that uses up its own resource is an origin. */
+  private static Rank rankOf(ShortageReport lack) {
+    if (lack.isOfHost()) {
+      return lack.isOfUse() ? Rank.CAUSE : Rank.SIGN;
+    }
+    double share = lack.isOfUse() ? lack.value() / (double) lack.limit() : lack.value();
+    boolean isShare = lack.isOfUse() ? lack.limit() > 0 : lack.value() <= 1;
+    return isShare && share >= 0.8 ? Rank.ORIGIN : isShare && share >= 0.5 ? Rank.HARM : Rank.SIGN;
   }
 
   void addTcpStall(Node node, SpanCursor span, SpanFields fields) {
@@ -160,7 +178,7 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(ChangeType.NETWORK, text, since, count, "connections", false),
+        new Reading(ChangeType.NETWORK, text, since, count, "connections", false, Rank.CAUSE),
         () -> text,
         "");
   }
@@ -181,10 +199,21 @@ final class EpisodeChanges {
               counter.since(),
               counter.value(),
               counter.name(),
-              isSevere),
+              isSevere,
+              rankOf(counter)),
           () -> counter.title() + ": " + counter.figures().replace(";", ","),
           "");
     }
+  }
+
+  /** One client or topic that has most of a node's load is a likely cause. */
+  private static Rank rankOf(CounterReport counter) {
+    if (counter.share() > 0.5 || !counter.state().isEmpty()) {
+      return Rank.CAUSE;
+    }
+    boolean isSlight =
+        counter.role().isEmpty() && counter.value() < GUESSED_FACTOR * counter.usual();
+    return isSlight ? Rank.MINOR : Rank.SIGN;
   }
 
   void addUnfinished(Node node, SpanCursor span, SpanFields fields) {
@@ -194,7 +223,13 @@ final class EpisodeChanges {
         node,
         span,
         new Reading(
-            ChangeType.HANGING, name, span.startEpochNanos() - age, age / 1e9, "seconds", false),
+            ChangeType.HANGING,
+            name,
+            span.startEpochNanos() - age,
+            age / 1e9,
+            "seconds",
+            false,
+            Rank.HARM),
         () -> name + " is unfinished after " + Words.duration(age),
         "");
   }
@@ -221,6 +256,7 @@ final class EpisodeChanges {
         episode.peak = reading;
         episode.peakAt = at;
         episode.text = text.get();
+        episode.source = span.series().name();
         episode.stack = stack.intern(); // replicas block in the same places
         episode.trace = span.traceId();
       }
@@ -242,10 +278,12 @@ final class EpisodeChanges {
                         window.chart(
                             each.peak.measure(), i -> each.values.getOrDefault(i, Double.NaN)))
                 .example(each.trace, each.stack)
+                .rank(each.peak.rank())
                 .weight(
-                    (each.peak.isSevere() ? 1e3 : 0)
-                        + (each.stack.isEmpty() ? 0 : 1e2)
-                        + each.values.size()));
+                    (each.stack.isEmpty() ? 0 : 2)
+                        + (each.peak.isSevere() ? 2 : 0)
+                        + Math.log1p(each.values.size()))
+                .source(each.source));
   }
 
   private static boolean isChange(Episode episode) {

@@ -37,7 +37,14 @@ final class EventChanges {
   private static final Pattern ERROR = Pattern.compile("(?i)ERROR.*|FATAL.*|SEVERE");
 
   private record Seen(
-      Node node, long at, String text, String logText, TraceId trace, String stack) {}
+      Node node,
+      long at,
+      String name,
+      Rank rank,
+      String text,
+      String logText,
+      TraceId trace,
+      String stack) {}
 
   /** A sample of the traces with events. */
   private static final class Side {
@@ -129,12 +136,16 @@ final class EventChanges {
         side.get()
             .events
             .computeIfAbsent(
-                isTyped ? text.replaceAll("=[\\d.,]+(?= |$)", "") : Words.masked(text + logText),
+                isTyped ? text.replaceAll(" [\\d.,]+(?= |$)", "") : Words.masked(text + logText),
                 any -> new ArrayList<>())
             .add(
                 new Seen(
                     node,
                     event.epochNanos(),
+                    event.name(),
+                    isTyped
+                        ? scan.declarations.rankOf(event.name(), fields)
+                        : isOfWarnings ? Rank.SIGN : Rank.HARM,
                     text + (isTyped ? "" : " in " + CodeNames.line(span.name(), 80)),
                     logText,
                     span.traceId(),
@@ -151,7 +162,9 @@ final class EventChanges {
     } else if (scan.declarations.events().contains(event.name())) {
       return scan.newSpans.contains(span.name())
           ? ""
-          : (event.name() + ": " + scan.declarations.describe(event.name(), List.of(fields)))
+          : (Words.of(event.name())
+                  + ": "
+                  + scan.declarations.describe(event.name(), List.of(fields)))
               .replaceFirst(": $", "");
     } else if (isOfWarnings || ERROR.matcher(severity).matches()) {
       scan.observed(ChangeScan.Source.MESSAGES, 0);
@@ -185,13 +198,15 @@ final class EventChanges {
             + (count > 1
                 ? ", " + (now.spansRead < now.spans ? "about " : "") + Words.times(count)
                 : "");
-    boolean isTyped = scan.declarations.events().stream().anyMatch(key::startsWith);
+    boolean isTyped = scan.declarations.events().contains(all.get(0).name());
     Set<Node> nodes = new HashSet<>();
     for (Seen each : all) {
       if (nodes.add(each.node())) {
         scan.add(isTyped ? ChangeType.STATE : ChangeType.LOGGED, key, each.node(), each.at(), text)
                 .example(each.trace(), each.stack())
-                .weight(1)
+                .until(window.until(all.get(all.size() - 1).at(), Window.MIN_DATA))
+                .rank(each.rank())
+                .weight(Math.log10(count))
                 .logText =
             all.get(0).logText();
       }

@@ -12,6 +12,7 @@ import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.TraceId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,9 +42,11 @@ final class Examples {
   /**
    * A span, and what its trace says about it.
    *
+   * @param callee the node that served it, if it is a call
    * @param origin the shift that it follows from: of a descendant, or for a rate, of an ancestor
    */
-  record Example(Span span, int children, SelfTime self, Optional<Shift> origin) {}
+  record Example(
+      Span span, int children, SelfTime self, Optional<Shift> origin, Optional<Node> callee) {}
 
   /** The examples of one shift. */
   static final class Choice {
@@ -184,7 +187,11 @@ final class Examples {
                 tree.span(i),
                 children.size(),
                 SelfTime.of(tree.span(i), children),
-                isShifted ? originOf(each, i, tree, shiftsOfSpans) : Optional.empty());
+                isShifted ? originOf(each, i, tree, shiftsOfSpans) : Optional.empty(),
+                children.stream()
+                    .filter(it -> it.kind() == SpanKind.SERVER)
+                    .findFirst()
+                    .map(scan::knownNodeOf));
         (isShifted ? choices.get(each).shifted : choices.get(each).usual).add(example);
       }
     }

@@ -2,7 +2,9 @@ package io.meshspan.query.changes;
 
 import io.meshspan.query.changes.Change.Chart;
 import io.meshspan.store.model.TraceId;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A change on one node. Facts with equal types and keys are the same change on several nodes. */
@@ -10,13 +12,33 @@ final class Fact {
   /** The onset of a difference that is no change. */
   static final long STANDING = Long.MAX_VALUE;
 
+  /** The source of facts about elections. */
+  static final String LEADER = "leader";
+
   final ChangeType type;
   final Object key;
   final Node node;
   final long at;
   final String text;
 
+  Rank rank;
+
+  /** Empty if it lasts. */
   Optional<Long> until = Optional.empty();
+
+  /** When a planned change was complete, although its result lasts. */
+  long doneAt;
+
+  /** The name of its span, if it has one. */
+  String source = "";
+
+  /** The consumer group, client or table that it is about; "" if that is its node. */
+  String subject = "";
+
+  /** The nodes that it calls, and those whose spans pass it on. */
+  List<Node> callees = List.of();
+
+  Set<Node> callers = Set.of();
 
   /** By default, the rate of the node's spans. */
   Optional<Supplier<Chart>> chart = Optional.empty();
@@ -25,7 +47,7 @@ final class Fact {
   String stack = "";
   String logText = "";
 
-  /** Which facts a line keeps if it has too many: the highest. */
+  /** Its importance within its rank, from 0. */
   double weight;
 
   Fact(ChangeType type, Object key, Node node, long at, String text) {
@@ -34,10 +56,29 @@ final class Fact {
     this.node = node;
     this.at = at;
     this.text = text;
+    rank = type.rank;
+    doneAt = at;
+  }
+
+  /** Whether a report keeps it at any limit. */
+  boolean isEvent() {
+    return rank.compareTo(Rank.ORIGIN) >= 0
+        || source.equals(LEADER)
+        || (rank == Rank.CAUSE && (type == ChangeType.STOPPED || type == ChangeType.SILENT));
+  }
+
+  Fact source(String name) {
+    source = name;
+    return this;
+  }
+
+  Fact rank(Rank value) {
+    rank = value;
+    return this;
   }
 
   Fact until(Optional<Long> end) {
-    until = end.filter(it -> it - at >= Window.SECOND);
+    until = end;
     return this;
   }
 

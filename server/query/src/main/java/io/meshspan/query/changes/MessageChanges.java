@@ -3,6 +3,7 @@ package io.meshspan.query.changes;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
@@ -27,6 +28,7 @@ final class MessageChanges {
   /** With fewer earlier events, a message has no usual rate. */
   private static final int MIN_EARLIER = 3;
 
+  private static final int MANY = 10;
   private static final int MAX_MESSAGES = 20_000;
 
   /** The agent reports an old series every 30 s. */
@@ -151,7 +153,7 @@ final class MessageChanges {
   private void report(Key key, Message message, long count, long before) {
     MessageReport first = message.first;
     boolean isDeath = first.origin().equals(EnumValues.RUNTIME_MESSAGE_ORIGIN_DEAD_THREAD);
-    String frames = Words.frames(message.stack, "");
+    String frames = Words.frame(message.stack);
     String text =
         (isDeath
                 ? "thread " + CodeNames.line(first.thread(), 60) + " died:"
@@ -166,9 +168,24 @@ final class MessageChanges {
     // Code that passes an exception on logs it at several call sites.
     Object same = first.text().exceptionKey().orElse(key.id());
     scan.add(ChangeType.LOGGED, same, key.node(), first.series().since(), text)
-        .until(count > 1 ? window.until(message.lastAt, PERIOD) : Optional.empty())
+        .until(count > 1 ? window.until(message.lastAt, PERIOD) : Optional.of(message.lastAt))
         .chart(() -> window.chart("events", i -> (double) message.counts.getOrDefault(i, 0L)))
         .example(message.trace, message.stack)
-        .weight(level(first) + (first.text().exceptionType().isEmpty() ? 0 : 0.5));
+        .source(SpanNames.RUNTIME_MESSAGE)
+        .rank(isDeath ? Rank.CAUSE : rankOf(message, count, before))
+        .weight(
+            level(first)
+                + (first.text().exceptionType().isEmpty() ? 0 : 1)
+                + Math.log10((double) count));
+  }
+
+  /** An exception counts as a level more, and so does a new warning that keeps coming. */
+  private Rank rankOf(Message message, long count, long before) {
+    int level =
+        level(message.first)
+            + (message.first.text().exceptionType().isEmpty() ? 0 : 1)
+            + (before == 0 && count >= MANY && level(message.first) > 0 ? 1 : 0)
+            - (message.isOnlyAtStart && window.until(message.lastAt, 0).isPresent() ? 1 : 0);
+    return level >= 2 ? Rank.HARM : level == 1 ? Rank.SIGN : Rank.MINOR;
   }
 }

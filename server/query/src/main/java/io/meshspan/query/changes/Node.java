@@ -5,13 +5,22 @@ import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A node of a change report, and when it sent spans. Compared by identity. */
 final class Node {
   final Resource resource;
   final MeshId mesh;
   final String nodeId;
+
+  /** Whether it is a member of a cluster, rather than a replica that any other can replace. */
+  final boolean isMember;
+
+  /** The addresses at which it listens. */
+  final Set<String> addresses = new HashSet<>();
+
   final float[] spans;
 
   /** The latest start of a span in each step. */
@@ -22,7 +31,8 @@ final class Node {
 
   long firstAt = Long.MAX_VALUE;
 
-  Node(Resource resource, String nodeId, int steps) {
+  Node(Resource resource, String nodeId, boolean isMember, int steps) {
+    this.isMember = isMember;
     this.resource = resource;
     this.nodeId = nodeId;
     mesh = MeshId.of(resource);
@@ -39,6 +49,10 @@ final class Node {
   /** The latest start of a span before a step; 0 if there is none. */
   long lastBefore(int step) {
     return Arrays.stream(latest, 0, step).max().orElse(0);
+  }
+
+  long lastAt() {
+    return lastBefore(latest.length);
   }
 
   String service() {

@@ -1,7 +1,6 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.requests.SpanOutcome;
-import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.model.SpanKind;
@@ -92,10 +91,6 @@ final class Operation {
   Operation(Key key, int steps) {
     this.key = key;
     this.steps = steps;
-  }
-
-  String title() {
-    return CodeNames.line(key.name() + " " + key.subject(), 160);
   }
 
   /** Adds a group of spans with similar durations. The whole baseline must come first. */

@@ -40,11 +40,15 @@ final class OperationChanges {
 
   private static final int MAX_NAMED = 3;
 
+  /** A protocol's short spans vary by less on a busy host. */
+  private static final double MUCH_SLOWER = 10;
+
   /** An activity explains a slow operation if it takes this share of the time. */
   private static final double MIN_ACTIVITY_SHARE = 0.2;
 
   /** Why a shift's spans fail or are slow, and an example. Equal keys are the same reason. */
-  private record Reason(String key, String text, Optional<Example> example, String stack) {}
+  private record Reason(
+      String key, String error, String text, Optional<Example> example, String stack) {}
 
   private final ChangeScan scan;
   private final Window window;
@@ -172,23 +176,31 @@ final class OperationChanges {
     String contrast = shift.isDrop() ? "" : Contrast.of(choice.shifted, choice.usual);
     String relation = shift.isDegradation() ? ". Also in its callers: " : ", with its child spans ";
     String text =
-        title(shift)
+        (reason.error().isEmpty() ? "" : reason.error() + ": ")
+            + title(shift)
             + figures(shift)
             + reason.text()
             + (contrast.isEmpty() ? "" : ", with " + contrast)
             + names(". Likewise: ", same.subList(1, same.size()), shift)
             + names(relation, followers, shift);
     Stretch whole = same.stream().map(it -> it.stretch).reduce(shift.stretch, Stretch::union);
+    Set<Node> callers = new HashSet<>();
+    followers.forEach(it -> callers.addAll(it.nodes));
+    boolean hasResumed =
+        new Stretch(whole.to(), window.steps).sum(shift.series.spans) > 0 || !shift.isDrop();
     Set<Node> named = new HashSet<>();
     for (Shift each : same) {
       for (Node node : each.nodes) {
         if (named.add(node)) {
           Fact fact =
               scan.add(shift.type, shift, node, onset(each, node), text)
-                  .until(whole.until(window))
+                  .until(whole.until(window).filter(any -> hasResumed))
                   .chart(() -> chart(shift))
-                  .weight(
-                      followers.size() + (shift.operation.key.kind() == SpanKind.CLIENT ? 0 : 0.5));
+                  .rank(rankOf(shift, onset(each, node)))
+                  .source(shift.operation.key.name())
+                  .weight(weightOf(shift, reason) + Math.log1p(followers.size()));
+          fact.callers = callers;
+          fact.callees = calleeOf(shift).map(scan::replicasOf).orElse(List.of());
           reason
               .example()
               .or(() -> choice.shifted.stream().findFirst())
@@ -198,17 +210,93 @@ final class OperationChanges {
     }
   }
 
-  private String title(Shift shift) {
-    return shift.operation.title()
-        + choices.get(shift).shifted.stream()
-            .findFirst()
-            .flatMap(it -> CallTarget.of(it.span()))
-            .filter(it -> it.type() == CallTarget.Type.DATABASE)
-            .map(it -> " (" + CodeNames.line(it.name().replace(it.address(), ""), 60) + ")")
-            .orElse("");
+  private Rank rankOf(Shift shift, long onset) {
+    Operation.Key key = shift.operation.key;
+    boolean isTyped = scan.declarations.isTyped(key.name());
+    // The cause is beyond a call that no span shows, such as one to a database.
+    Rank harm =
+        key.kind() == SpanKind.CLIENT && !isTyped && calleeOf(shift).isEmpty()
+            ? Rank.CAUSE
+            : Rank.HARM;
+    return switch (shift.type) {
+      case FAILING -> {
+        double errors = shift.stretch.sum(shift.errors());
+        boolean isFew =
+            errors < Shift.MIN_NEW_SPANS && 10 * errors < shift.stretch.sum(shift.series.spans);
+        boolean isOld =
+            onset == Fact.STANDING
+                && Shift.errorShare(shift.series, shift.outcome, window)
+                    > 0.9 * errors / shift.stretch.sum(shift.series.spans);
+        yield isFew || isOld ? Rank.MINOR : shift.outcome == SpanOutcome.FAILURE ? harm : Rank.SIGN;
+      }
+      case SLOWER -> slowdownOf(shift) >= MUCH_SLOWER || !isTyped ? harm : Rank.SIGN;
+      // A protocol's rates follow its roles. A job or a consumer has no caller that could explain
+      // it.
+      case STOPPED ->
+          isTyped
+              ? Rank.MINOR
+              : key.kind() == SpanKind.INTERNAL || key.kind() == SpanKind.CONSUMER
+                  ? Rank.CAUSE
+                  : Rank.HARM;
+      case FEWER -> isTyped ? Rank.MINOR : Rank.SIGN;
+      default -> shift.type.rank;
+    };
   }
 
-  private static String names(String prefix, List<Shift> shifts, Shift lead) {
+  private double weightOf(Shift shift, Reason reason) {
+    double size =
+        shift.type == ChangeType.FAILING
+            ? shift.stretch.sum(shift.errors())
+            : shift.type == ChangeType.SLOWER ? slowdownOf(shift) : 1;
+    return Math.log10(Math.max(1, size))
+        + (reason.key().isEmpty() ? 0 : 2)
+        + (shift.operation.key.kind() == SpanKind.CLIENT ? 0 : 0.5);
+  }
+
+  private double slowdownOf(Shift shift) {
+    return shift.stretch.sum(shift.series.seconds)
+        / shift.stretch.sum(shift.series.spans)
+        / Shift.usualSeconds(usualOf(shift), window);
+  }
+
+  /** A new node has no baseline of its own. */
+  private Operation.Series usualOf(Shift shift) {
+    return window.before(shift.series.spans) > 0
+        ? shift.series
+        : shift.operation.sum(shift.operation.nodes.keySet());
+  }
+
+  private Stream<Example> examplesOf(Shift shift) {
+    return Stream.concat(choices.get(shift).shifted.stream(), choices.get(shift).usual.stream());
+  }
+
+  private Optional<Node> calleeOf(Shift shift) {
+    return examplesOf(shift)
+        .filter(any -> !scan.declarations.isTyped(shift.operation.key.name()))
+        .flatMap(it -> it.callee().stream())
+        .findFirst();
+  }
+
+  /** A call has the name of its service or database, rather than its address. */
+  private String title(Shift shift) {
+    Operation.Key key = shift.operation.key;
+    String subject =
+        calleeOf(shift)
+            .map(Node::service)
+            .or(
+                () ->
+                    examplesOf(shift)
+                        .flatMap(it -> CallTarget.of(it.span()).stream())
+                        .filter(it -> it.type() == CallTarget.Type.DATABASE)
+                        .map(it -> it.name().replace(it.address(), "").strip())
+                        .findFirst())
+            .map(it -> "to " + it)
+            .orElse(key.subject());
+    String name = scan.declarations.isTyped(key.name()) ? Words.of(key.name()) : key.name();
+    return CodeNames.line(name + " " + subject, 160);
+  }
+
+  private String names(String prefix, List<Shift> shifts, Shift lead) {
     // A call from a client is the same as its server's span.
     boolean hasServers = shifts.stream().anyMatch(it -> it.operation.key.kind() != SpanKind.CLIENT);
     List<String> names =
@@ -217,13 +305,13 @@ final class OperationChanges {
                 it -> !hasServers || lead.isDrop() || it.operation.key.kind() != SpanKind.CLIENT)
             .map(
                 it ->
-                    it.operation.title()
+                    title(it)
                         + (it.operation.key.service().equals(lead.operation.key.service())
                                 || it.operation.key.name().equals(lead.operation.key.name())
                             ? ""
                             : " of " + CodeNames.line(it.operation.key.service(), 60)))
             .distinct()
-            .filter(it -> !it.equals(lead.operation.title()))
+            .filter(it -> !it.equals(title(lead)))
             .toList();
     return names.isEmpty() ? "" : prefix + Words.list(names, MAX_NAMED, ", ");
   }
@@ -231,9 +319,10 @@ final class OperationChanges {
   private String figures(Shift shift) {
     Operation.Series series = shift.series;
     Operation.Series all = shift.operation.sum(shift.operation.nodes.keySet());
-    Operation.Series usual = window.before(series.spans) > 0 ? series : all;
+    Operation.Series usual = usualOf(shift);
     double spans = shift.stretch.sum(series.spans);
     double seconds = shift.stretch.sum(series.seconds);
+    long period = Stretch.periodOf(series.spans, window) * window.step;
     String ofAll = " of " + Amounts.number(spans);
     return switch (shift.type) {
       case FAILING ->
@@ -244,8 +333,7 @@ final class OperationChanges {
               + (window.before(usual.errors(shift.outcome)) == 0
                   ? ""
                   : " (before: "
-                      + Amounts.percent(
-                          window.before(usual.errors(shift.outcome)) / window.before(usual.spans))
+                      + Amounts.percent(Shift.errorShare(usual, shift.outcome, window))
                       + ")");
       case SLOWER ->
           ": %s → %s on average, %s%s slow"
@@ -264,10 +352,14 @@ final class OperationChanges {
       case NEW ->
           ", " + Words.times(spans) + ", " + Amounts.seconds(seconds / spans) + " on average";
       default ->
-          ": %s/s → %s/s"
-              .formatted(
-                  Amounts.number(Shift.usualRate(series, window)),
-                  Amounts.number(spans / window.seconds(shift.stretch.length())));
+          shift.type == ChangeType.STOPPED && period > 0
+              ? ": ran every %s, but not for %s"
+                  .formatted(
+                      Words.duration(period), Words.duration(shift.stretch.length() * window.step))
+              : ": %s/s → %s/s"
+                  .formatted(
+                      Amounts.number(Shift.usualRate(series, window)),
+                      Amounts.number(spans / window.seconds(shift.stretch.length())));
     };
   }
 
@@ -286,7 +378,7 @@ final class OperationChanges {
 
   private Reason reasonOf(Shift shift) {
     List<Example> examples = choices.get(shift).shifted;
-    Reason none = new Reason("", "", Optional.empty(), "");
+    Reason none = new Reason("", "", "", Optional.empty(), "");
     if (examples.isEmpty()) {
       return none;
     }
@@ -323,10 +415,10 @@ final class OperationChanges {
     String details = scan.declarations.describe(span.name(), List.of(fields));
     return new Reason(
         Words.masked(error),
+        error,
         (span.durationNanos() >= Window.SECOND / 2
                 ? ", after " + Words.duration(span.durationNanos())
                 : "")
-            + (error.isEmpty() ? "" : ": " + error)
             + (details.isEmpty() ? "" : " (" + details + ")"),
         Optional.of(example),
         thrown.map(it -> RuntimeScan.stack(it, AttributeNames.EXCEPTION_STACKTRACE)).orElse(""));
@@ -348,7 +440,7 @@ final class OperationChanges {
                 .orElse(part.label());
         reasons.merge(
             part.label(),
-            new Reason(part.label(), text, Optional.of(example), part.stack().orElse("")),
+            new Reason(part.label(), "", text, Optional.of(example), part.stack().orElse("")),
             BinaryOperator.maxBy(Comparator.comparingInt(it -> it.text().length())));
       }
     }
@@ -356,10 +448,10 @@ final class OperationChanges {
     if (shares.getOrDefault(top, 0.0) >= MIN_ACTIVITY_SHARE) {
       Reason it = reasons.get(top);
       String share = ", " + Amounts.percent(Math.min(1, shares.get(top))) + " of the time ";
-      return Optional.of(new Reason(top, share + it.text(), it.example(), it.stack()));
+      return Optional.of(new Reason(top, "", share + it.text(), it.example(), it.stack()));
     }
     String self = ", " + Amounts.percent(selfShare) + " self time";
-    return Optional.of(new Reason("", self, Optional.empty(), ""))
+    return Optional.of(new Reason("", "", self, Optional.empty(), ""))
         .filter(any -> examples.stream().anyMatch(it -> it.children() > 0));
   }
 }

@@ -6,6 +6,7 @@ import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.Pause;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.runtime.ProcessEvent;
+import io.meshspan.query.runtime.ProcessEvent.Type;
 import io.meshspan.query.runtime.ProcessHistory;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.TimeRange;
@@ -27,6 +28,9 @@ final class ProcessChanges {
   /** Less time in pauses delays few requests noticeably. */
   private static final long MIN_PAUSED = Window.SECOND;
 
+  /** Peers and callers time out after this long. */
+  private static final long LONG_PAUSE = 3 * Window.SECOND;
+
   /** Pauses are a change if they take this many times their share of the baseline. */
   private static final int PAUSE_FACTOR = 3;
 
@@ -34,6 +38,9 @@ final class ProcessChanges {
   private static final int SILENCE_FACTOR = 2;
 
   private static final int MAX_PAUSES = 100_000;
+
+  /** An event, when the process was last seen or started, and when it ran again. */
+  private record Downtime(ProcessEvent event, long at, Optional<Long> back) {}
 
   private final ChangeScan scan;
   private final Window window;
@@ -72,45 +79,89 @@ final class ProcessChanges {
         reportSilence(node);
       }
       if (events.isEmpty() && node.firstAt > window.start + Launch.STARTING) {
-        scan.add(ChangeType.STARTED, "first", node, node.firstAt, "sent its first spans");
+        scan.add(ChangeType.STARTED, node.service(), node, node.firstAt, "sent its first spans")
+            .until(Optional.of(node.firstAt))
+            .rank(node.isMember ? Rank.PLANNED : Rank.MINOR);
       }
     }
   }
 
+  /** An exit or a crash is one fact with the start after it. */
   private void reportEvents(Node node, List<ProcessEvent> events) {
-
+    List<Downtime> all = new ArrayList<>();
     for (int i = 0; i < events.size(); i++) {
       ProcessEvent each = events.get(i);
-      long next = i + 1 < events.size() ? events.get(i + 1).at() : window.end;
-      long until = isStart(each) ? each.at() + Launch.STARTING : Math.max(each.at(), next);
-      node.absences.add(new TimeRange(each.at(), until));
+      boolean isBack = !isStart(each) && i + 1 < events.size() && isStart(events.get(i + 1));
+      Optional<Long> back =
+          isStart(each) || isBack
+              ? Optional.of(events.get(isBack ? ++i : i).at())
+              : Optional.empty();
+      long last = lastBeforeGap(node, each.at());
+      long at = each.type() == Type.START_AFTER_CRASH && last > 0 ? last : each.at();
+      node.absences.add(
+          new TimeRange(at, back.map(it -> it + Launch.STARTING).orElse(Math.max(at, window.end))));
+      if (each.type() == Type.START
+          ? at >= window.start
+          : window.isShortlyBefore(back.orElse(at))) {
+        all.add(new Downtime(each, at, back));
+      }
     }
-    Map<String, List<ProcessEvent>> alike =
-        ChangeScan.grouped(
-            events.stream().filter(it -> it.at() >= window.start),
-            it -> it.title() + Words.masked(it.detail()));
-    alike.forEach(
-        (key, all) -> {
-          ProcessEvent first = all.get(0);
-          String text =
-              Character.toLowerCase(first.sentence().charAt(0))
-                  + first.sentence().substring(1, first.sentence().length() - 1)
-                  + Words.frames(first.stack(), "")
-                  + (all.size() > 1 ? ", " + Words.times(all.size()) : "");
-          scan.add(
-                  isStart(first) ? ChangeType.STARTED : ChangeType.EXITED,
-                  key + all.size(),
-                  node,
-                  first.at(),
-                  text)
-              .until(Optional.of(all.get(all.size() - 1).at()))
-              .example(first.trace(), first.stack());
-        });
+    ChangeScan.grouped(
+            all.stream(),
+            it ->
+                it.event().title()
+                    + Words.masked(it.event().detail())
+                    + (it.back().orElse(window.end) < window.start))
+        .forEach((key, alike) -> report(node, key, alike));
+  }
+
+  /** The last span of the process before a start. The new one may have sent some already. */
+  private long lastBeforeGap(Node node, long start) {
+    for (int i = window.indexOf(start); i >= window.indexOf(start - Launch.STARTING); i--) {
+      if (node.spans[i] == 0) {
+        return node.lastBefore(i);
+      }
+    }
+    return node.lastBefore(window.indexOf(start));
+  }
+
+  private void report(Node node, String key, List<Downtime> alike) {
+    ProcessEvent event = alike.get(0).event();
+    long at = alike.get(0).at();
+    Optional<Long> back = alike.get(alike.size() - 1).back();
+    boolean isCrash = event.type() == Type.FAILURE || event.type() == Type.START_AFTER_CRASH;
+    String sentence = event.sentence().replaceFirst("\\.$", "");
+    String text =
+        (event.type() == Type.START_AFTER_CRASH
+                ? "stopped without shutting down"
+                : event.type() == Type.STOP || (!isCrash && event.detail().startsWith("SIGTERM"))
+                    ? "shut down gracefully"
+                    : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1))
+            + Words.frame(event.stack())
+            + (alike.size() > 1 ? ", " + Words.times(alike.size()) : "")
+            + alike
+                .get(0)
+                .back()
+                .filter(it -> it > at)
+                .map(it -> ", and was back after " + Words.duration(it - at))
+                .orElse("");
+    ChangeType type = event.type() == Type.START ? ChangeType.STARTED : ChangeType.EXITED;
+    Fact fact =
+        scan.add(
+                type,
+                List.of(node.isMember ? "" : node.service(), key, back.isPresent()),
+                node,
+                at,
+                text)
+            .until(back)
+            .example(event.trace(), event.stack())
+            .rank(isCrash ? Rank.ORIGIN : Rank.PLANNED)
+            .weight(back.isPresent() ? alike.size() - 1 : 1);
+    fact.doneAt = back.orElse(at);
   }
 
   private static boolean isStart(ProcessEvent event) {
-    return event.type() == ProcessEvent.Type.START
-        || event.type() == ProcessEvent.Type.START_AFTER_CRASH;
+    return event.type() == Type.START || event.type() == Type.START_AFTER_CRASH;
   }
 
   private void reportPauses(Node node, List<ProcessEvent> events) {
@@ -152,7 +203,9 @@ final class ProcessChanges {
             node,
             times.getMin(),
             text)
-        .until(Optional.of(times.getMax()))
+        .until(Optional.of(times.getMax() + length(longest)))
+        .rank(total >= LONG_PAUSE ? Rank.ORIGIN : Rank.SIGN)
+        .weight(total / 1e10)
         .chart(() -> window.chart("seconds paused", i -> seconds[i]))
         .example(longest.trace(), "");
   }
@@ -173,8 +226,23 @@ final class ProcessChanges {
     Optional<Long> until = gap.get().until(window).filter(any -> gap.get().to() < settled);
     long to = until.orElse(window.end - lag);
     if (!node.isAbsentAt(from + (to - from) / 2, 0) || !node.isAbsentAt(from, 2 * window.step)) {
-      String text = "sent no spans for " + Words.duration(to - from) + ", and reported no exit";
-      scan.add(ChangeType.SILENT, until.isPresent(), node, from, text).until(until);
+      // A replica that sends only the spans of its requests announces no stop.
+      boolean isQuiet = !node.isMember && !histories.containsKey(node);
+      boolean isReplaced =
+          isQuiet
+              && scan.replicasOf(node).stream()
+                  .anyMatch(it -> it != node && it.lastAt() > (from + to) / 2 && it.firstAt < to);
+      String text =
+          "sent no spans for "
+              + Words.duration(to - from)
+              + (isReplaced
+                  ? ", while other instances did"
+                  : isQuiet ? "" : ", and reported no exit");
+      Object same = List.of(node.isMember ? "" : node.service(), isReplaced, until.isPresent());
+      scan.add(ChangeType.SILENT, same, node, from, text)
+          .until(until)
+          .rank(isReplaced ? Rank.MINOR : isQuiet ? Rank.CAUSE : Rank.ORIGIN)
+          .weight(1);
       node.absences.add(new TimeRange(from, to));
     }
   }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -82,6 +83,7 @@ final class SettingChanges {
             .filter(it -> !CHOSEN_PORT.matcher(it).matches())
             .sorted()
             .toList();
+    node.addresses.addAll(addresses);
     long started =
         span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_UPTIME));
     TreeMap<Long, List<String>> own = listeners.computeIfAbsent(node, any -> new TreeMap<>());
@@ -127,7 +129,7 @@ final class SettingChanges {
       Node earlier = each.launch().isEmpty() ? null : launched.put(each.launch(), each.node());
       if (earlier != null
           && !nodes.containsKey(each.node())
-          && earlier.lastBefore(scan.window.steps) < each.report().at()) {
+          && earlier.lastAt() < each.report().at()) {
         nodes.put(each.node(), nodes.remove(earlier));
       }
       for (SettingChange change :
@@ -221,12 +223,14 @@ final class SettingChanges {
                 > Window.MIN_DATA + scan.window.step;
         String text =
             CodeNames.line(
-                VERSION + ": " + before + " → " + version + (isUndone ? " → " + before : ""), 200);
+                "release " + before + " → " + version + (isUndone ? " → " + before : ""), 200);
         nodes
             .get(version)
             .forEach(
                 (node, own) ->
-                    scan.add(ChangeType.SETTING, text, node, own.getMin(), text).weight(2));
+                    scan.add(ChangeType.SETTING, node.service() + text, node, own.getMin(), text)
+                        .until(Optional.of(times.get(version).getMax()).filter(any -> isUndone))
+                        .weight(3));
       } else if (current.contains(version)
           && !version.equals(usual)
           && times.get(usual).getMin() <= scan.window.from + 2 * Launch.STARTING) {

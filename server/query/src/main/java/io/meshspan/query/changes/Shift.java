@@ -104,7 +104,7 @@ final class Shift {
               (overall.isPresent() || operation.nodes.size() == 1
                       ? overall.filter(it -> takesPart(test, own, all, it, window))
                       : find(test, own, all, window))
-                  .filter(it -> !isDrop(type) || !isAway(node, it, window))
+                  .filter(it -> !isDrop(type) || !isAway(node, it, own, window))
                   .ifPresent(it -> found.put(node, it)));
       found.values().stream()
           .reduce(Stretch::union)
@@ -117,11 +117,11 @@ final class Shift {
   }
 
   /** A node that does not run has a line of its own, and none for its rates. */
-  private static boolean isAway(Node node, Stretch stretch, Window window) {
+  private static boolean isAway(Node node, Stretch stretch, Operation.Series own, Window window) {
     long middle = window.timeOf((stretch.from() + stretch.to()) / 2);
     return node.isAbsentAt(window.timeOf(stretch.from() + 1), Launch.STARTING / 2)
         || node.isAbsentAt(middle, 0)
-        || node.lastBefore(window.steps) < middle;
+        || (node.lastAt() < middle && Stretch.periodOf(own.spans, window) == 0);
   }
 
   private static Optional<Stretch> find(
@@ -132,8 +132,7 @@ final class Shift {
     int settled =
         window.settled - (Double.isFinite(longest) ? (int) (longest / (double) window.step) : 0);
     return switch (test.type()) {
-      case FAILING ->
-          failing(test.outcome(), own, window.before(own.spans) > 0 ? own : all, range, window);
+      case FAILING -> failing(test.outcome(), own, all, range, window);
       case SLOWER ->
           Stretch.shifted(
                   range, own.slow, i -> UNUSUAL_SHARE * own.spans[i], SLOW_FACTOR, MIN_SCORE)
@@ -157,9 +156,12 @@ final class Shift {
   private static Optional<Stretch> failing(
       SpanOutcome outcome,
       Operation.Series own,
-      Operation.Series usual,
+      Operation.Series all,
       Stretch range,
       Window window) {
+    // A node with few spans may have had none of the usual errors.
+    Operation.Series usual =
+        errorShare(own, outcome, window) > errorShare(all, outcome, window) ? own : all;
     double before = window.before(usual.errors(outcome));
     double spans = window.before(usual.spans);
     double share = spans == 0 ? UNUSUAL_SHARE : Math.max(MIN_FAILED_SHARE, before / spans);
@@ -167,6 +169,11 @@ final class Shift {
     double minScore = before > 0 ? MIN_SCORE : isMostlyFailing ? 0 : MIN_FAILURES + 1;
     return Stretch.shifted(
         range, own.errors(outcome), i -> share * own.spans[i], FAILURE_FACTOR, minScore);
+  }
+
+  /** That of the baseline; NaN without spans. */
+  static double errorShare(Operation.Series series, SpanOutcome outcome, Window window) {
+    return window.before(series.errors(outcome)) / window.before(series.spans);
   }
 
   private static boolean isSlow(
@@ -201,19 +208,28 @@ final class Shift {
     double mean = Arrays.stream(before).average().orElse(0);
     // A single burst is no rate from which to fall.
     if (Arrays.stream(before).filter(it -> it > 0).count() < (factor > 1 ? 1 : Stretch.MIN_EVENTS)
+        || (factor < 1 && !Stretch.isSteady(before.length, window))
         || window.seconds(before.length) < MIN_SECONDS) {
       return Optional.empty();
     }
     // Requests come in bursts, which a Poisson process does not.
     double dispersion =
         Arrays.stream(before).map(it -> (it - mean) * (it - mean) / mean).average().orElseThrow();
-    // A burst that ended early in the baseline has not dropped now.
-    double recent = Arrays.stream(before, before.length / 2, before.length).average().orElseThrow();
+    // The end of a burst is no drop.
+    double lowest =
+        IntStream.range(0, 3)
+            .mapToDouble(
+                i ->
+                    Arrays.stream(before, i * before.length / 3, (i + 1) * before.length / 3)
+                        .average()
+                        .orElse(mean))
+            .min()
+            .orElseThrow();
     double uncertainty = 1 + 2 / Math.sqrt(mean * before.length);
     return Stretch.shifted(
             new Stretch(window.first, settled),
             counts,
-            i -> factor > 1 ? mean * uncertainty : Math.min(mean, recent) / uncertainty,
+            i -> factor > 1 ? mean * uncertainty : lowest / uncertainty,
             factor,
             MIN_SCORE * Math.max(1, dispersion))
         .filter(it -> window.seconds(it.length() - 1) >= MIN_SECONDS);
@@ -242,18 +258,17 @@ final class Shift {
   /** An operation that fails as it did before, or a node that is slower than its peers. */
   private static Optional<Shift> standing(Operation operation, Window window) {
     Stretch range = new Stretch(window.first, window.steps);
-    for (Test test : TESTS.subList(0, 2)) {
-      List<Node> failing = new ArrayList<>();
-      operation.nodes.forEach(
-          (node, own) -> {
-            if (range.sum(own.errors(test.outcome()))
-                >= Math.max(MIN_NEW_SPANS, range.sum(own.spans) / 2)) {
-              failing.add(node);
-            }
-          });
-      if (!failing.isEmpty()) {
-        return Optional.of(new Shift(test, operation, failing, range));
-      }
+    Test test = TESTS.get(0);
+    List<Node> failing = new ArrayList<>();
+    operation.nodes.forEach(
+        (node, own) -> {
+          if (range.sum(own.errors(test.outcome()))
+              >= Math.max(MIN_NEW_SPANS, range.sum(own.spans) / 2)) {
+            failing.add(node);
+          }
+        });
+    if (!failing.isEmpty()) {
+      return Optional.of(new Shift(test, operation, failing, range));
     }
     TreeMap<Double, Node> byMean = new TreeMap<>();
     operation.nodes.forEach(

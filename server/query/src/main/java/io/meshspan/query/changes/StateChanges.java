@@ -5,6 +5,7 @@ import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.group.GroupState;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.CodeNames;
+import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.changes.TypedSpans.Sample;
 import io.meshspan.store.model.AttributeValue;
@@ -82,7 +83,7 @@ final class StateChanges {
     boolean isStatus = scan.declarations.isStatus(subject.name());
     List<Declarations.Key> enums =
         scan.declarations.keysOf(subject.name()).stream()
-            .filter(it -> it.isEnum() && !isStatus)
+            .filter(it -> it.isEnum() && !isStatus && !it.name().endsWith(".reason"))
             .toList();
     Map<List<String>, List<Sample>> variants =
         ChangeScan.grouped(
@@ -127,16 +128,44 @@ final class StateChanges {
     Set<Node> nodes = new HashSet<>();
     for (Sample each : now) {
       if (nodes.add(each.node())) {
-        scan.add(ChangeType.NEW, List.of(subject, variant), each.node(), each.at(), text)
+        boolean isFirstStatus =
+            scan.declarations.isStatus(subject.name())
+                && each.at() - each.node().firstAt < Launch.STARTING;
+        add(ChangeType.NEW, List.of(subject, variant), subject, each, text)
             .until(window.until(now.get(now.size() - 1).at(), window.step))
             .chart(() -> window.rateChart("spans", counts))
-            .example(each.trace(), "");
+            .rank(
+                isFirstStatus
+                    ? Rank.MINOR
+                    : scan.declarations.rankOf(subject.name(), each.fields()))
+            .weight(Math.log10(now.size()));
       }
     }
   }
 
+  private Fact add(ChangeType type, Object same, Subject subject, Sample first, String text) {
+    Fact fact =
+        scan.add(type, same, first.node(), first.at(), text)
+            .example(first.trace(), "")
+            .source(subject.name());
+    fact.subject = scan.declarations.topicOf(subject.name(), first.fields());
+    return fact;
+  }
+
+  /** What an operation was about, such as its resource. */
+  private static String namesOf(List<Declarations.Key> keys, Sample sample) {
+    return keys.stream()
+        .filter(
+            it ->
+                it.name().endsWith(".name")
+                    && !it.isSubject()
+                    && sample.fields().get(it.name()) != null)
+        .map(it -> ", first for " + it.label() + " " + Words.value(sample.fields().get(it.name())))
+        .collect(Collectors.joining());
+  }
+
   private static String title(Subject subject) {
-    return CodeNames.line(subject.name() + " " + subject.subject(), 160);
+    return CodeNames.line(Words.of(subject.name()) + " " + subject.subject(), 160);
   }
 
   /** Leaders and members get the names that the views show. Other spans pass through unchanged. */
@@ -205,7 +234,8 @@ final class StateChanges {
             if (samples.stream().filter(it -> it.at() > since).map(valueOf).distinct().count()
                 == 1) {
               scan.add(ChangeType.DIFFERS, text, samples.get(0).node(), Fact.STANDING, text)
-                  .example(last.apply(samples).trace(), "");
+                  .example(last.apply(samples).trace(), "")
+                  .rank(Rank.HARM);
             }
           }
         });
@@ -224,8 +254,15 @@ final class StateChanges {
           long[] times = samples.stream().mapToLong(Sample::at).toArray();
           List<SpanFields> fields =
               samples.stream().map(isGroup ? lag::withLag : Sample::fields).toList();
+          boolean isElected =
+              keys.stream()
+                  .filter(it -> isStatus && GroupReport.isLeaderKey(it.name()))
+                  .anyMatch(it -> new LeaderChanges(scan, subject.subject(), it, samples).report());
           for (Declarations.Key key : keys) {
-            if (!key.isSubject() && (isStatus || !key.isEnum())) {
+            boolean isOfElection =
+                GroupReport.isLeaderKey(key.name())
+                    || (isElected && GroupReport.isElectionKey(key.name()));
+            if (!key.isSubject() && (isStatus ? !isOfElection : !key.isEnum())) {
               new AttributeSeries(key, times, fields, window)
                   .shift(isStatus)
                   .ifPresent(shifts::add);
@@ -242,16 +279,18 @@ final class StateChanges {
                   + Words.list(
                       shifts.stream().map(AttributeSeries.Shifted::text).toList(),
                       MAX_ATTRIBUTES,
-                      ", ");
+                      ", ")
+                  + (isStatus ? "" : namesOf(keys, samples.get(first.first())));
           List<Object> same =
               List.of(
                   subject,
                   shifts.stream().map(AttributeSeries.Shifted::key).collect(Collectors.toSet()));
           int last = shifts.stream().mapToInt(AttributeSeries.Shifted::last).max().orElseThrow();
-          scan.add(ChangeType.STATE, same, node, times[first.first()], text)
+          add(ChangeType.STATE, same, subject, samples.get(first.first()), text)
               .until(last + 1 < times.length ? Optional.of(times[last + 1]) : Optional.empty())
               .chart(first.chart())
-              .example(samples.get(first.first()).trace(), "");
+              .rank(isStatus ? Rank.HARM : Rank.SIGN)
+              .weight(shifts.size() / 2.0);
         });
   }
 }

@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import java.util.IntSummaryStatistics;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -8,6 +9,11 @@ import java.util.stream.IntStream;
 record Stretch(int from, int to) {
   /** Fewer events say too little about their usual gaps. */
   static final int MIN_EVENTS = 4;
+
+  /** A timer shows in this many runs, which are equally far apart, and at least this many steps. */
+  private static final int MIN_RUNS = 3;
+
+  private static final int MIN_PERIOD = 6;
 
   /** Random events leave a gap of this many with a probability of 1 in 160,000. */
   private static final int MIN_MISSING = 12;
@@ -68,10 +74,12 @@ record Stretch(int from, int to) {
     while (from > 0 && counts[from - 1] == 0) {
       from--;
     }
-    // It was a burst, or had stopped before the range.
-    if (events < MIN_EVENTS
-        || 2L * seen < Math.min(MIN_STEADY, window.baselineSteps().count())
-        || window.first - from > usual + 2) {
+    int period = periodOf(counts, window);
+    boolean isEarlier = window.first - from > usual + 2;
+    // It was a burst, or had stopped long before the range.
+    if ((period == 0
+            && (events < MIN_EVENTS || !isSteady(seen, window) || (isEarlier && seen < 2 * empty)))
+        || (isEarlier && !window.isShortlyBefore(window.timeOf(from + Math.max(usual, period))))) {
       return Optional.empty();
     }
     Stretch longest = new Stretch(0, 0);
@@ -84,9 +92,29 @@ record Stretch(int from, int to) {
     }
     double meanGap = (double) seen / events;
     boolean isRegular = usual <= 1 || (usual <= 1.2 * meanGap && events >= 2 * MIN_EVENTS);
-    double minLength = Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
+    double minLength =
+        period > 0
+            ? 2 * period
+            : Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
     return Optional.of(longest)
         .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);
+  }
+
+  /** Whether what has been there for this many steps of the baseline is normal. */
+  static boolean isSteady(int steps, Window window) {
+    return 2L * steps >= Math.min(MIN_STEADY, window.baselineSteps().count());
+  }
+
+  /** The steps between the runs of a timer before the range; 0 if these are no such runs. */
+  static int periodOf(float[] counts, Window window) {
+    int[] runs = IntStream.range(0, window.first).filter(i -> counts[i] > 0).toArray();
+    IntSummaryStatistics gaps =
+        IntStream.range(1, runs.length).map(i -> runs[i] - runs[i - 1]).summaryStatistics();
+    return runs.length >= MIN_RUNS
+            && gaps.getMin() >= MIN_PERIOD
+            && gaps.getMax() - gaps.getMin() <= 1
+        ? gaps.getMax()
+        : 0;
   }
 
   int length() {

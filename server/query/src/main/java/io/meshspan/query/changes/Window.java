@@ -1,5 +1,6 @@
 package io.meshspan.query.changes;
 
+import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.changes.Change.Chart;
 import io.meshspan.store.TimeRange;
 import java.util.Arrays;
@@ -109,6 +110,16 @@ final class Window {
 
   IntStream baselineSteps() {
     return baseline.stream();
+  }
+
+  /** Whether an exit, a release or an election at this time is listed. */
+  boolean isShortlyBefore(long time) {
+    return time >= start - MIN_BASELINE;
+  }
+
+  /** Whether a node's spans begin well after the baseline does. */
+  boolean isNew(Node node) {
+    return node.firstAt > from + 2 * Launch.STARTING;
   }
 
   /** The length of the range, as a multiple of the baseline's. */

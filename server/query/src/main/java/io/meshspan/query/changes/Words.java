@@ -16,9 +16,16 @@ import java.util.stream.Stream;
 /** The phrases that the sources of a change report share. */
 final class Words {
   private static final Pattern FRAME = Pattern.compile("at (?:\\S*/)?([\\w.$<>]+)\\(");
-  private static final Pattern JDK = Pattern.compile("(java|jdk|sun)\\..*");
+  private static final Pattern JDK = Pattern.compile("(javax?|jdk|sun|kotlinx?|scala)\\.");
+
+  /**
+   * A stack does not say which jar a frame is from, so these are the usual frameworks' packages.
+   */
+  private static final Pattern LIBRARY =
+      Pattern.compile(
+          "(org|io|jakarta|reactor|okhttp3|okio|com\\.(google|zaxxer|mysql|sun|fasterxml))\\.");
+
   private static final Pattern VALUE = Pattern.compile("\\b[0-9a-f-]{8,}\\b|\\d+");
-  private static final int MAX_FRAMES = 3;
   private static final int MAX_VALUE = 70;
   private static final int MAX_ELEMENTS = 4;
 
@@ -60,26 +67,29 @@ final class Words {
   }
 
   /**
-   * The top frame of a stack, and the first ones outside of the JDK, such as {@code [Socket.read ←
-   * Feed.fetch]} after a space. Returns "" if it has no frames besides that function.
+   * The innermost frame of the application, or else of a library, such as {@code in Feed.fetch}
+   * after a space. Returns "" if the stack has none.
    */
-  static String frames(String stack, String function) {
+  static String frame(String stack) {
     List<String> all =
         FRAME
             .matcher(stack.substring(Math.max(0, stack.lastIndexOf("\nCaused by:"))))
             .results()
             .map(each -> each.group(1))
+            .filter(each -> !JDK.matcher(each).lookingAt())
             .toList();
-    List<String> shown =
-        Stream.concat(
-                all.stream().limit(1), all.stream().filter(each -> !JDK.matcher(each).matches()))
-            .map(CodeNames::ofFunction)
-            .distinct()
-            .limit(MAX_FRAMES + 1)
-            .toList();
-    return shown.stream().allMatch(CodeNames.ofFunction(function)::equals)
-        ? ""
-        : " [" + String.join(" ← ", shown) + "]";
+    return Stream.concat(all.stream().filter(it -> !LIBRARY.matcher(it).lookingAt()), all.stream())
+        .findFirst()
+        .map(it -> " in " + CodeNames.ofFunction(it))
+        .orElse("");
+  }
+
+  /** A name of the registry as words, such as {@code link change} for {@code mesh.link_change}. */
+  static String of(String name) {
+    return name.replaceFirst("^mesh\\.", "")
+        .replaceAll("\\.(id|name)$", "")
+        .replace("mape_k", "MAPE-K")
+        .replaceAll("[._]", " ");
   }
 
   /** For example {@code IOException: Disk full, caused by …}, from an exception's attributes. */
@@ -94,14 +104,12 @@ final class Words {
             .filter(it -> !message.contains(it))
             .map(it -> ", caused by " + it)
             .orElse("")
-        + frames(stack, "");
+        + frame(stack);
   }
 
   /** For example {@code at a lock in Cache.get, held by refresh-1 (on a socket in Cache.load)}. */
   static String activity(SpanActivity activity) {
-    return activity.label()
-        + frames(activity.stack(), activity.function())
-        + (activity.heldBy().isEmpty() ? "" : ", " + activity.heldBy());
+    return activity.label() + (activity.heldBy().isEmpty() ? "" : ", " + activity.heldBy());
   }
 
   /** For example {@code 1 → 2 → … → 9}. */

@@ -89,7 +89,7 @@ final class NodeChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:30.0 blocked shop: 8 threads like http-# blocked on network I/O in Feed.fetch [Socket.read ← Feed.fetch] for 60 s");
+            "08:05:30.0 blocked shop: 8 threads like http-# blocked on network I/O in Feed.fetch for 60 s");
     assertThat(script.report().changes().get(0).stack()).contains("Feed.java:7");
   }
 
@@ -133,8 +133,8 @@ final class NodeChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:29.0 setting kv: listening addresses: 10.0.0.4:7000 → 127.0.0.1:7000; -Xmx: 2g → 64m; library netty: 4.1.9 → 4.2.1; service.version: 3.0 → 3.1",
-            "08:05:29.0 started kv: started after a crash or kill: the previous process reported no exit");
+            "08:05:20.0 exited kv: stopped without shutting down, and was back after 9 s (until 08:05:29)",
+            "08:05:29.0 setting kv: release 3.0 → 3.1; listening addresses: 10.0.0.4:7000 → 127.0.0.1:7000; -Xmx: 2g → 64m; library netty: 4.1.9 → 4.2.1");
   }
 
   @Test
@@ -149,7 +149,7 @@ final class NodeChangesTest {
                 ""));
 
     assertThat(script.lines())
-        .containsExactly("08:05:10.0 setting kv: service.version: v1 → v2 → v1");
+        .containsExactly("08:05:10.0 setting kv: release v1 → v2 → v1 (until 08:05:49)");
   }
 
   @Test
@@ -183,7 +183,8 @@ final class NodeChangesTest {
     }
 
     assertThat(script.lines())
-        .containsExactly("08:05:39.0 silent kv b: sent no spans for 61 s, and reported no exit");
+        .containsExactly(
+            "08:05:39.0 silent kv b: sent no spans for 61 s, while other instances did");
   }
 
   /** The clock of "kv b" is 40 s behind, and it runs until this second of the backend's. */
@@ -212,7 +213,8 @@ final class NodeChangesTest {
     runWithLateClock(370);
 
     assertThat(script.lines())
-        .containsExactly("08:05:29.0 silent kv b: sent no spans for 31 s, and reported no exit");
+        .containsExactly(
+            "08:05:29.0 silent kv b: sent no spans for 31 s, while other instances did");
   }
 
   @Test
@@ -223,8 +225,7 @@ final class NodeChangesTest {
     }
     report(338, "kv b", "exit", "runtime.exit.reason=signal");
 
-    assertThat(script.lines())
-        .containsExactly("08:05:38.0 exited kv b: exited after 22 min: SIGTERM or another signal");
+    assertThat(script.lines()).containsExactly("08:05:38.0 exited kv b: shut down gracefully");
   }
 
   @Test
@@ -233,7 +234,8 @@ final class NodeChangesTest {
     every(20, second -> pause(second, "kv a", 0.5));
     pause(350, "kv b", 4);
 
-    assertThat(script.lines()).containsExactly("08:05:50.0 paused kv b: GC pause of 4.0 s");
+    assertThat(script.lines())
+        .containsExactly("08:05:50.0 paused kv b: GC pause of 4.0 s (until 08:05:54)");
   }
 
   @Test
@@ -270,7 +272,7 @@ final class NodeChangesTest {
     assertThat(script.text())
         .hasSizeBetween(9_000, ChangeReport.MAX_CHARACTERS)
         .contains("segment 0 ", "paused")
-        .containsPattern("Later lines left out: \\d+ logged");
+        .containsPattern("Less important lines left out: \\d+ logged");
   }
 
   @Test

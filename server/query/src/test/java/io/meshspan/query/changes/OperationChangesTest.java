@@ -61,7 +61,7 @@ final class OperationChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:30.0 failing stock: GET /stock failed 70 of 70 times: pool is closed. Also in its callers: POST /orders of web");
+            "08:05:30.0 failing stock: pool is closed: GET /stock failed 70 of 70 times. Also in its callers: POST /orders of web");
     assertThat(script.report().changes().get(0).trace()).isPresent();
   }
 
@@ -77,7 +77,7 @@ final class OperationChangesTest {
     assertThat(script.lines())
         .singleElement()
         .asString()
-        .contains("GET /cart failed 70 of 2", "times: HTTP 500");
+        .contains("HTTP 500: GET /cart failed 70 of 2");
   }
 
   @Test
@@ -87,7 +87,7 @@ final class OperationChangesTest {
     assertThat(script.lines())
         .singleElement()
         .asString()
-        .endsWith("GET /cart was rejected 70 of 70 times: HTTP 401");
+        .endsWith("HTTP 401: GET /cart was rejected 70 of 70 times");
   }
 
   @Test
@@ -127,7 +127,7 @@ final class OperationChangesTest {
   }
 
   @Test
-  void aFloodAndANewOperationAreListedByOnset() {
+  void aFloodComesBeforeANewOperation() {
     every(1, second -> script.span(second, "shop a", "GET /", ""));
     for (int i = 0; i < 600; i++) {
       script.span(340 + i / 10.0, "shop a", "GET /", "");
@@ -136,8 +136,8 @@ final class OperationChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:20.0 new shop: GET /export, 600 times, 10 ms on average",
-            "08:05:40.0 more shop: GET /: 1/s → 11/s");
+            "08:05:40.0 more shop: GET /: 1/s → 11/s",
+            "08:05:20.0 new shop: GET /export, 600 times, 10 ms on average");
   }
 
   @Test
@@ -151,7 +151,10 @@ final class OperationChangesTest {
                 "GET /",
                 "http.response.status_code=" + (second < 350 ? 200 : 403)));
 
-    assertThat(script.lines()).singleElement().asString().endsWith("50 of 50 times: HTTP 403");
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .endsWith("HTTP 403: GET / was rejected 50 of 50 times");
   }
 
   @Test
@@ -335,7 +338,7 @@ final class OperationChangesTest {
 
     assertThat(script.report(Optional.empty(), List.of(earlier)).changes())
         .extracting(Change::sentence)
-        .containsExactly("08:05:30.0 failing web: GET / failed 70 of 70 times: pool is closed");
+        .containsExactly("08:05:30.0 failing web: pool is closed: GET / failed 70 of 70 times");
   }
 
   @Test

@@ -34,6 +34,8 @@ final class Script {
   /** By default, all spans arrive at once, as those of an import do. */
   ToLongFunction<Span> arrival = any -> nanos(END);
 
+  Focus focus = Focus.NONE;
+
   private final List<SpanBuilder> spans = new ArrayList<>();
 
   /** Repeats an action from second 0 to the end. */
@@ -97,7 +99,7 @@ final class Script {
       QueryService queries = QueryService.of(store).withScanTime(scanTime);
       all.forEach(it -> queries.nodes().observe(List.of(it), arrival.applyAsLong(it)));
       TimeRange range = new TimeRange(nanos(START), nanos(END));
-      return ChangeReport.of(queries, range, service, incidents);
+      return ChangeReport.of(queries, range, service, incidents, focus);
     }
   }
 

@@ -51,8 +51,9 @@ final class StateChangesTest {
 
     assertThat(script.lines())
         .containsExactlyInAnyOrder(
-            "08:05:40.0 state n5, n6: mesh.view (group.id=web): members 6 → 2 (-n1, -n2, -n3, -n4) → 6 (+n1, +n2, +n3, +n4), coordinator.id n1 → n5 → n1 (until 08:06:00)",
-            "08:05:40.0 state n1, n2, n3, n4: mesh.view (group.id=web): members 6 → 4 (-n5, -n6) → 6 (+n5, +n6) (until 08:06:00)");
+            "08:05:40.0 state n5, n6: view (group web): members 6 → 2 (-n1, -n2, -n3, -n4) → 6 (+n1, +n2, +n3, +n4) (until 08:06:00)",
+            "08:05:40.0 state n5, n6: new coordinator: n1 → n5 → n1 (group web) (until 08:06:00)",
+            "08:05:40.0 state n1, n2, n3, n4: view (group web): members 6 → 4 (-n5, -n6) → 6 (+n5, +n6) (until 08:06:00)");
   }
 
   @Test
@@ -75,7 +76,7 @@ final class StateChangesTest {
     assertThat(script.lines())
         .singleElement()
         .asString()
-        .contains("members=[n1, n2]", "coordinator.id=n1");
+        .contains("members [n1, n2]", "coordinator n1");
   }
 
   @Test
@@ -84,7 +85,7 @@ final class StateChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "throughout differs n6: mesh.view (group.id=web): coordinator.id is n6, but n1 on 5 peers");
+            "throughout differs n6: view (group web): coordinator is n6, but n1 on 5 peers");
   }
 
   @Test
@@ -99,7 +100,7 @@ final class StateChangesTest {
     raft((id, second) -> second < 340 ? "~term=3; ~leader.id=n1" : "~term=4; ~leader.id=n2");
 
     assertThat(script.lines())
-        .containsExactly("08:05:40.0 state n1, n2, n3: raft.status: term 3 → 4, leader.id n1 → n2");
+        .containsExactly("08:05:40.0 state n1, n2, n3: new leader: n1 → n2, in term 4");
   }
 
   @Test
@@ -110,7 +111,9 @@ final class StateChangesTest {
                 + (second >= 340 ? "n3" : second < 280 && second / 30 % 2 == 0 ? "n2" : "n1"));
 
     assertThat(script.lines())
-        .containsExactly("08:05:40.0 state n1, n2, n3: raft.status: leader.id n1 → n3");
+        .containsExactly(
+            "08:05:40.0 state n1, n2, n3: new leader: n1 → n3",
+            "08:00:30.0 state n1, n2, n3: new leader: n2 → n1 → … → n1 (until 08:04:30)");
   }
 
   @Test
@@ -119,7 +122,7 @@ final class StateChangesTest {
         (id, second) -> "~commit.index=" + 10 * (id.equals("n3") ? Math.min(second, 340) : second));
 
     assertThat(script.lines())
-        .containsExactly("08:05:40.0 state n3: raft.status: commit.index stopped growing for 58 s");
+        .containsExactly("08:05:40.0 state n3: raft status: commit index stopped growing for 58 s");
   }
 
   @Test
@@ -130,7 +133,7 @@ final class StateChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:40.0 state n2: raft.status: commit.index went back from 338 to 0 (until 08:05:42)");
+            "08:05:40.0 state n2: raft status: commit index went back from 338 to 0 (until 08:05:42)");
   }
 
   @Test
@@ -138,7 +141,7 @@ final class StateChangesTest {
     raft((id, second) -> "~leader.id=" + (id.equals("n3") ? "n3" : "n1"));
 
     assertThat(script.lines())
-        .containsExactly("throughout differs n3: raft.status: leader.id is n3, but n1 on 2 peers");
+        .containsExactly("throughout differs n3: raft status: leader is n3, but n1 on 2 peers");
   }
 
   @Test
@@ -146,7 +149,7 @@ final class StateChangesTest {
     raft((id, second) -> "~term=3");
     script.span(350, "kv n2 mesh.node.id=n2", "raft.leader_election", "raft.term=4");
 
-    assertThat(script.lines()).containsExactly("08:05:50.0 new n2: raft.leader_election: term=4");
+    assertThat(script.lines()).containsExactly("08:05:50.0 new n2: raft leader election: term 4");
   }
 
   @Test
@@ -172,7 +175,7 @@ final class StateChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:05:30.1 state kafka: consumer_group.status (consumer.group.name=billing): offsets.committed stopped growing in orders-1 for 65 s, lag 0 → 3,250 in orders-1");
+            "08:05:30.1 state kafka: consumer group status (group billing): offsets committed stopped growing in orders-1 for 65 s, lag 0 → 3,250 in orders-1");
   }
 
   @Test
@@ -218,7 +221,7 @@ final class StateChangesTest {
           "messaging.consumer.group.name=storm");
     }
 
-    assertThat(script.lines()).singleElement().asString().contains("=storm), 10 times");
+    assertThat(script.lines()).singleElement().asString().contains(" storm), 10 times");
   }
 
   @Test
@@ -235,7 +238,10 @@ final class StateChangesTest {
         (node, second) ->
             "~member.id=u%s; ~coordinator.id=u%s".formatted(node, second < 340 ? 1 : 2));
 
-    assertThat(script.lines()).singleElement().asString().endsWith("coordinator.id n1 → n2");
+    assertThat(script.lines())
+        .singleElement()
+        .asString()
+        .endsWith("new coordinator: n1 → n2 (group web)");
   }
 
   @Test
@@ -246,8 +252,8 @@ final class StateChangesTest {
 
     assertThat(script.lines())
         .containsExactly(
-            "08:06:30.0 state n2, n3: raft.status: term 2 → 3, leader.id n1 → n3",
-            "throughout differs n1: raft.status: leader.id is n1, but n3 on 2 peers");
+            "08:06:30.0 state n2, n3: new leader: n1 → n3, in term 3",
+            "throughout differs n1: raft status: leader is n1, but n3 on 2 peers");
   }
 
   @Test

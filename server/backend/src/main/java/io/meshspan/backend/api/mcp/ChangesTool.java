@@ -16,7 +16,7 @@ record ChangesTool(FindingSource live, SettingsSource settings) {
     return List.of(
         new Tool(
             "changes",
-            "The fastest way to a root cause. Everything that differs from the time before, or between peers, in the order of onset: starts, settings, leaders, log messages, blocked threads, resources, counters, failures, latencies and rates. Needs no incident.",
+            "The fastest way to a root cause. Everything that differs from the time before, or between peers, the likeliest origin first: exits, releases, leaders, log messages, blocked threads, resources, counters, failures, latencies and rates. Needs no incident.",
             Tool.withRange(
                 Tool.Parameter.optional(
                     "incident",

@@ -40,7 +40,7 @@ public record ChangesApi(
 
   private ResponseBody changes(ApiRequest request) {
     QueryParameters parameters = request.parameters();
-    String format = parameters.choice("format", "json", "text", "prompt");
+    String format = parameters.choice("format", "json", "text", "summary", "prompt");
     ZoneId zone = zoneOf(parameters.text("timeZone").orElse("UTC"));
     Instant now = clock.instant();
     ChangeReports reports =
@@ -55,6 +55,7 @@ public record ChangesApi(
     return switch (format) {
       case "json" -> MeshspanResponse.of(request, json -> ViewJson.write(changes, json));
       case "text" -> ResponseBody.text(note + changes.report().text(zone));
+      case "summary" -> ResponseBody.text(note + changes.report().summaryText(zone));
       default -> ResponseBody.text(changes.prompt());
     };
   }

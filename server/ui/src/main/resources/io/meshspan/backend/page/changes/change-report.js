@@ -7,25 +7,21 @@ import {base} from '../parts/base.js';
 import '../parts/copy-button.js';
 
 /**
- * @typedef {{number: number, atUnixNano?: string, untilUnixNano?: string, type: string, nodes: string[], where: string,
+ * @typedef {{number: number, story: number, inSummary: boolean, atUnixNano?: string, untilUnixNano?: string, type: string, nodes: string[], where: string,
  *   text: string, logText?: string, chart: {title: string, values: (number | null)[]}, traceId?: string, stack?: string}} Change
  * @typedef {{fromUnixNano: string, startUnixNano: string, endUnixNano: string, mesh?: string, nodes: string[],
- *   changes: Change[], summary: string[], prompt: string}} Report
+ *   warnings: string[], changes: Change[], summary: string[], prompt: string}} Report
  */
 
 const HARM = ['failing', 'exited', 'silent', 'blocked', 'hanging'];
 const MOST_NODES = 8;
 
-/** The lines of a change report. Each opens to its example. */
+/** The summary of a change report. Each story unfolds its other lines, and each line opens to its example. */
 class ChangeReport extends LitElement {
-  static properties = {report: {}};
+  static properties = {report: {}, rootCause: {}};
   static styles = [
     base,
     css`
-      :host(.answer) {
-        max-height: 48em;
-        overflow: auto;
-      }
       header {
         display: flex;
         justify-content: space-between;
@@ -43,21 +39,37 @@ class ChangeReport extends LitElement {
       h2 span {
         font-weight: 400;
       }
-      details,
+      .line,
       footer {
         border-top: 1px solid var(--line);
         padding: 6px 0;
       }
       summary {
+        cursor: pointer;
+      }
+      .line > summary {
         display: grid;
         grid-template-columns: minmax(0, 1fr) 96px;
         gap: 0 var(--s3);
-        cursor: pointer;
+      }
+      .line > summary > :first-child::before {
+        content: '▸ ' / '';
+        color: var(--muted);
+      }
+      .line[open] > summary > :first-child::before {
+        content: '▾ ' / '';
+      }
+      .related {
+        margin-left: var(--s4);
+      }
+      .folded > summary,
+      .warning {
+        padding: 6px 0;
       }
       summary:hover {
         background: var(--hover);
       }
-      details:not([open]) .text {
+      .line:not([open]) .text {
         display: -webkit-box;
         -webkit-box-orient: vertical;
         -webkit-line-clamp: 3;
@@ -95,10 +107,15 @@ class ChangeReport extends LitElement {
   constructor() {
     super();
     this.report = /** @type {Report} */ ({});
+    /** An incident's page shows this already, so a line does not repeat it. */
+    this.rootCause = '';
   }
 
   render() {
-    const {fromUnixNano, startUnixNano, endUnixNano, nodes, changes, summary, prompt} = this.report;
+    const {fromUnixNano, startUnixNano, endUnixNano, nodes, warnings, changes, summary, prompt} = this.report;
+    const origins = changes.filter(each => each.inSummary && each.story === each.number);
+    const others = changes.filter(each => !origins.some(({number}) => number === each.story));
+    const isQuiet = origins.length === 0 && nodes.length > 0 && warnings.length === 0;
     return html`<header>
         <h2>
           What changed
@@ -109,16 +126,40 @@ class ChangeReport extends LitElement {
         </h2>
         <copy-button label="Copy as prompt" title="To paste into a language model's chat" .text=${prompt}></copy-button>
       </header>
-      ${changes.map(each => this.line(each))}
-      <footer class="muted small">
-        ${changes.length === 0 && nodes.length > 0 ? 'Nothing has changed.' : ''} ${summary.join(' ')}
-      </footer>`;
+      ${warnings.map(each => html`<p class="warning"><span class="pill warn">incomplete</span> ${each}</p>`)}
+      ${isQuiet
+        ? html`<p class="warning">${changes.length === 0 ? 'Nothing has changed.' : 'Nothing unusual.'}</p>`
+        : ''}
+      ${origins.map(origin => this.story(origin))} ${this.folded(others, 'other')}
+      <footer class="muted small">${summary.join(' ')}</footer>`;
+  }
+
+  /** @param {Change} origin */
+  story(origin) {
+    const lines = this.report.changes.filter(each => each.story === origin.number);
+    return [
+      ...lines.filter(each => each.inSummary).map(each => this.line(each)),
+      this.folded(
+        lines.filter(each => !each.inSummary),
+        'related',
+      ),
+    ];
+  }
+
+  /** @param {Change[]} lines @param {string} what */
+  folded(lines, what) {
+    return lines.length === 0
+      ? ''
+      : html`<details class="folded">
+          <summary class="muted ${what}">${lines.length} ${what} ${lines.length > 1 ? 'lines' : 'line'}</summary>
+          ${lines.map(each => this.line(each))}
+        </details>`;
   }
 
   /** @param {Change} change */
-  line({atUnixNano, untilUnixNano, type, nodes, where, text, logText, chart, traceId, stack}) {
+  line({number, story, atUnixNano, untilUnixNano, type, nodes, where, text, logText, chart, traceId, stack}) {
     const {fromUnixNano: from, endUnixNano: to, mesh = ''} = this.report;
-    return html`<details>
+    return html`<details class="line ${number === story ? '' : 'related'}">
       <summary>
         <span>
           <span class="pill ${HARM.includes(type) ? 'warn' : ''}">${type}</span>
@@ -129,7 +170,8 @@ class ChangeReport extends LitElement {
           >
           <strong><bdi>${where}</bdi></strong>
         </span>
-        <span class="text"><bdi>${text} ${logText}</bdi></span> ${this.sparkline(chart)}
+        <span class="text"><bdi>${this.rootCause.includes(text) ? 'See the root cause.' : text} ${logText}</bdi></span>
+        ${this.sparkline(chart)}
       </summary>
       ${stack ? html`<pre class="mono" tabindex="0">${stack}</pre>` : ''}
       <p>

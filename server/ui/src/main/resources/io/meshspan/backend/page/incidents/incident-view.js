@@ -198,7 +198,12 @@ class IncidentView extends LitElement {
           ${answerPanel(incident, this.charts.value?.impact?.text, fullView)}
           ${this.changes.render(
             'Loading the changes',
-            report => html`<change-report class="panel answer" .report=${report}></change-report>`,
+            report =>
+              html`<change-report
+                class="panel answer"
+                .report=${report}
+                .rootCause=${incident.cause.rootCause}
+              ></change-report>`,
           )}
           ${silenceList(own, kinds, ({id}) => this.actions.removeSilence(id))}
           ${findingsPanel('Consequences', incident.consequences)} ${findingsPanel('Earlier', incident.earlier)}
