@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.meshspan.diagnosis.finding.Change;
 import io.meshspan.diagnosis.finding.Confidence;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,5 +101,32 @@ final class PausesTest {
     assertThat(scene.findings())
         .map(Finding::foundAt)
         .isEqualTo(without.stream().map(Finding::foundAt).toList());
+  }
+
+  @Test
+  void longPollsDoNotHideAFreeze() {
+    Scene scene = new Scene();
+    for (double at = 0; at < 400; at += 0.25) {
+      double wait = at >= 300 && at < 330 ? 330 - at : 0.001;
+      Span request = scene.span("web", "GET /", at).as(SpanKind.SERVER).lasting(wait + 0.02).add();
+      Span call =
+          scene
+              .span("web", "GET", at)
+              .as(SpanKind.CLIENT)
+              .below(request)
+              .lasting(wait + 0.015)
+              .add();
+      scene.span("stock", "GET /stock", at + wait).as(SpanKind.SERVER).below(call).add();
+    }
+    for (int poller = 0; poller < 3; poller++) {
+      for (int at = 5 + poller; at < 390; ) {
+        int end = at >= 290 && at < 330 ? 330 : at + 10;
+        scene.span("stock", "GET", at).as(SpanKind.CLIENT).lasting(end - at).add();
+        at = end;
+      }
+    }
+
+    assertThat(Scene.names(new LiveBackend(scene.spans()).runUntil(390).alerts()))
+        .containsExactly("pause stock");
   }
 }

@@ -68,7 +68,9 @@ public final class Gap {
         && now - returnedAt <= RESUMING) {
       if (waitsForAnotherProcess(span)) {
         wasWaiting = true;
-        earlierCalls += span.kind() == SpanKind.CLIENT && start < from - SECOND ? 1 : 0;
+        // A background poll has no parent, and blocks no worker.
+        boolean isOfWorker = span.kind() == SpanKind.CLIENT && span.parent().isPresent();
+        earlierCalls += isOfWorker && start < from - SECOND ? 1 : 0;
       } else if (covering.size() < 2
           && !isStream(span)
           && covering.stream().noneMatch(each -> each.traceId().equals(span.traceId()))) {
