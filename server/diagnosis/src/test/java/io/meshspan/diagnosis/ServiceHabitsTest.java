@@ -151,4 +151,31 @@ final class ServiceHabitsTest {
 
     assertThat(alerts()).isEmpty();
   }
+
+  @Test
+  void manyCallsThatHaveBecomeUsualDoNotTakeTheBlameForASlowDatabase() {
+    for (double at = 0; at < 360; at += 0.5) {
+      int calls = at == 0 ? 1 : 25;
+      double each = at < 300 ? 0.002 : 0.03;
+      Span request =
+          scene
+              .span("web", "GET /orders", at)
+              .as(SpanKind.SERVER)
+              .lasting(0.005 + calls * each)
+              .add();
+      for (int i = 0; i < calls; i++) {
+        scene
+            .span("web", "SELECT items", at + 0.002 + i * each)
+            .as(SpanKind.CLIENT)
+            .with("db.system", "postgresql")
+            .with("db.namespace", "shop")
+            .below(request)
+            .lasting(each)
+            .add();
+      }
+    }
+
+    assertThat(Scene.names(scene.findings()))
+        .containsExactly("slow-dependency PostgreSQL shop", "affected-service web");
+  }
 }

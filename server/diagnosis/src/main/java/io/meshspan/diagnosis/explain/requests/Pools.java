@@ -37,8 +37,8 @@ record Pools(RequestLog log, ServiceFault fault, long now) {
   private static final Pattern POOL_TIMEOUT =
       Pattern.compile(
           "(?i)connection is not available|timeout waiting for (idle|connection)|from (the )?pool"
-              + "|pool(?!.*(read|connect) ?time).{0,40}(exhausted|time[d ]*out|empty)|(ConnectionRequest|GetConnection)Timeout"
-              + "|acquisition time");
+              + "|pool(?!.*(read|connect) ?time).{0,40}(exhausted|time[d ]*out|empty)"
+              + "|(ConnectionRequest|GetConnection)Timeout|acquisition time");
 
   /** Some of them say how many connections are in use. */
   private static final Pattern IN_USE = Pattern.compile("\\b(?:active|busy)[=: ](\\d{1,6})");

@@ -95,9 +95,11 @@ final class RequestScorer {
     if (hasManyCalls
         && operation.totalTime.isSlow(request.span.durationNanos(), minSlowdown.getAsLong())) {
       ownTime = request.span.durationNanos();
-    } else if (!hasManyCalls && outcome == Outcome.SUCCESS && !request.isIncomplete) {
+    } else if (outcome == Outcome.SUCCESS && !request.isIncomplete) {
+      // A jump is learned slowly, since it may be a fault whose first requests are still fast.
+      double rate = hasManyCalls ? LEARNING_RATE / 20 : LEARNING_RATE;
       double usual = Double.isNaN(operation.usualCalls) ? scored.size() : operation.usualCalls;
-      operation.usualCalls = usual + LEARNING_RATE * (scored.size() - usual);
+      operation.usualCalls = usual + rate * (scored.size() - usual);
     }
     boolean isSlowItself =
         !request.isIncomplete && operation.ownTime.isSlow(ownTime, minSlowdown.getAsLong());
