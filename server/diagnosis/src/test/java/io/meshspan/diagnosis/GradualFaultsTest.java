@@ -352,4 +352,18 @@ final class GradualFaultsTest {
         },
         2_000);
   }
+
+  @ParameterizedTest
+  @CsvSource({"2, 8, 905", "2, 8, 1100", "0.5, 3, 905"})
+  void aTenantThatSlowsTheOthersAlerts(double usual, double rate, int from) {
+    forEachSeed(
+        it -> {
+          it.rate = at -> usual;
+          it.tenant = step(0, rate, START, ALWAYS);
+          it.median = step(0.04, 0.3, from, ALWAYS);
+        },
+        from + 150,
+        backend ->
+            assertThat(backend.runUntil(from + 150).states()).contains("slow-service web open"));
+  }
 }

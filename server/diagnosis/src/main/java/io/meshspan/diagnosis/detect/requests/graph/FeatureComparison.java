@@ -165,12 +165,13 @@ public final class FeatureComparison {
 
   /**
    * The share of requests with an attribute, such as a tenant, that most bad ones have and that
-   * used to be far rarer; 0 if there is none.
+   * used to be far rarer; 0 if there is none, or if over a quarter of the others are bad too.
    */
   public double shareOfGrownGroup(UsualFeatures usual) {
     int requests = all.bad + all.good;
     return stream()
         .filter(each -> each.bad() >= 0.75 * all.bad && !LEFT_OUT.matcher(each.key()).find())
+        .filter(each -> 3 * (all.bad - each.bad() - 1) <= all.good - each.good())
         .filter(each -> !each.key().equals(OPERATION) && !processKeys.contains(each.key()))
         .filter(
             it ->
