@@ -49,6 +49,20 @@ final class WeakSignsTest {
     }
   }
 
+  private void shortage(String resource, int from, int to) {
+    for (int at = from + 10; at <= to; at += 10) {
+      jvms.span("store-2", "shortage", at)
+          .with("runtime.shortage.resource", resource)
+          .with("runtime.shortage.sign", "use")
+          .with("runtime.shortage.value", 930)
+          .with("runtime.shortage.usual", 100)
+          .with("runtime.shortage.limit", 1000)
+          .with("runtime.shortage.age", at - from)
+          .with("thread.name", "merger")
+          .add();
+    }
+  }
+
   private void requests(double seconds, String key, String code, int from, int to) {
     for (int at = from; at < to; at += 2) {
       Scene.Draft span = jvms.scene.span("store-2", "GET", at).as(SpanKind.SERVER).lasting(seconds);
@@ -88,13 +102,14 @@ final class WeakSignsTest {
   @CsvSource({
     "info, " + REFUSAL + ", ReadOnlyException",
     "info, Call failed: ReadOnlyException: try later, ReadOnlyException",
-    "warn, Producers are blocked, Producers are blocked"
+    "warn, Producers are blocked, Producers are blocked",
+    "error, Request failed|shop.AuthenticationException|No key store, AuthenticationException"
   })
   void lessWorkAndANewComplaintAreOneAlert(String level, String text, String cause) {
     runAll(during(ONSET, 900, 25));
     Jvms.ALL.forEach(node -> jvms.log(node, level, text, ONSET + 3, 900));
 
-    assertThat(assertOneAlert()).containsSubsequence(cause, "has fallen", "25 %");
+    assertThat(assertOneAlert()).containsSubsequence(cause, ". The work of", "25 %");
   }
 
   @Test
@@ -389,19 +404,27 @@ final class WeakSignsTest {
   @CsvSource({"25, 1", "100, 0"})
   void aFullVolumeAlertsOnlyWithLessWork(int rate, int alerts) {
     runAll(during(ONSET, 900, rate));
-    for (int at = ONSET + 10; at <= 900; at += 10) {
-      jvms.span("store-2", "shortage", at)
-          .with("runtime.shortage.resource", "volume /data")
-          .with("runtime.shortage.sign", "use")
-          .with("runtime.shortage.value", 930)
-          .with("runtime.shortage.usual", 100)
-          .with("runtime.shortage.limit", 1000)
-          .with("runtime.shortage.age", at - ONSET)
-          .add();
-    }
+    shortage("volume /data", ONSET, 900);
 
     assertThat(backend().runUntil(ONSET + 100).alerts())
         .hasSize(alerts)
         .allMatch(it -> it.report().sentence().contains("disk usage on /data"));
+  }
+
+  @Test
+  void theCpuThatAMergeUsesAfterABatchIsNoSign() {
+    runAll(at -> at > 700 && at <= 1200 ? 2_000 : 100);
+    shortage("processors", 1200, END);
+
+    assertOnlyHints("scarce-resource");
+  }
+
+  @Test
+  void badRequestsBesideTheUsualWorkAreAHint() {
+    runAll(at -> 100);
+    jvms.log("store-2", "error", "Request failed|shop.JsonParseException|No name", ONSET, 900);
+    busy("store-2", "merger", "file", 1, ONSET, 900);
+
+    assertOnlyHints("new-message");
   }
 }

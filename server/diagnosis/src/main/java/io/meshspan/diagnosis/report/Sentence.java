@@ -319,6 +319,7 @@ public enum Sentence {
   SHORTAGE("On {0}, {1}"),
   SHORTAGE_OF_PEERS("{0} The same resource is short on {1}."),
   BOTH("{0} {1}"),
+  AFTER_QUOTE("{0}. {1}"),
   SPINNING("Thread {1} of {0} keeps a CPU busy in {2}: CPU usage is {3}, up from {4}."),
 
   PROPOSAL_EXECUTED("A proposal was executed."),

@@ -52,16 +52,20 @@ final class RepeatedErrors {
   /** Many programs log an exception as a part of the text, to leave out its stack. */
   private static final Pattern QUOTED_EXCEPTION = Pattern.compile("\\b[A-Z]\\w*(Exception|Error):");
 
-  /** What a bad request, a port scanner or a client that goes away makes any server log. */
-  private static final Pattern PROVOKED =
+  /** What a bad request or a port scanner makes any server log. */
+  private static final Pattern BAD_REQUEST =
       Pattern.compile(
           "(?i)IllegalArgument|NumberFormat|pars(e|ing)|syntax|malformed|validation|bad.?request"
               + "|invalid.?(request|query|input|argument|param|token|credential|password|header|magic|frame|version|method|character|receive|size|length)"
               + "|unauthori[sz]ed|authenticat|access.?denied|forbidden|not.?(allowed|acceptable)|already.?exists|duplicate"
               + "|(?<!class|file|def|method|resource )(?<!\\bfile )NotFound|NOT_FOUND|ResponseStatus"
               + "|not an? (SSL|TLS)|unrecognized (SSL|record)|no cipher suites|unsupported (protocol|media|version)|NotSslRecord"
-              + "|TooLong|too (large|long)|len(gth)? error|Corrupted(Frame|Stream)|StreamCorrupted|Decoder"
-              + "|broken pipe|connection reset|ClientAbort|EndOfStream|\\bEOFException|ClosedChannel");
+              + "|TooLong|too (large|long)|len(gth)? error|Corrupted(Frame|Stream)|StreamCorrupted|Decoder");
+
+  /** Clients that go away cause both this and less work, so it is no second sign. */
+  private static final Pattern CLIENT_LEFT =
+      Pattern.compile(
+          "(?i)broken pipe|connection reset|ClientAbort|EndOfStream|\\bEOFException|ClosedChannel");
 
   /** What a node may log about a peer that has left for good. */
   private static final Pattern ABOUT_PEER =
@@ -149,6 +153,10 @@ final class RepeatedErrors {
                 && isOfStart(message)));
   }
 
+  static boolean isBadRequest(Record source) {
+    return source instanceof MessageReport report && BAD_REQUEST.matcher(report.quoted()).find();
+  }
+
   static boolean isSingle(Record source) {
     return source instanceof MessageReport report && report.series().intervals() < 3;
   }
@@ -194,6 +202,7 @@ final class RepeatedErrors {
         || message.recentRate() < Math.max(0.75 * MIN_RATE, 3 * message.baseline())
         || time - run.since() > NORMAL_AFTER
         || !run.isNew()
+        || isBadRequest(report)
         || !isUnexplained(message, all, reporter, time)) {
       return false;
     }
@@ -204,11 +213,11 @@ final class RepeatedErrors {
             && message.rate() >= MIN_RATE_AFTER_START);
   }
 
-  /** Whether it is no habit, and the doing of neither a client nor a peer that has stopped. */
+  /** Whether it is no habit, and not about a client or a peer that has left. */
   private boolean isUnexplained(
       WatchedMessage message, Collection<ServiceEvidence> all, Reporter reporter, long time) {
     return message.isUnexpected(reporter, time)
-        && !PROVOKED.matcher(message.report().quoted()).find()
+        && !CLIENT_LEFT.matcher(message.report().quoted()).find()
         && !(isAboutPeer(message) && !isOfStart(message) && followsStopOfPeer(message, all));
   }
 

@@ -148,12 +148,16 @@ final class WeakSigns {
       // A batch is followed by housekeeping, such as a merge. A day's work may look like a batch.
       boolean mayBeHousekeeping =
           other.weight().novelty() == Weight.Novelty.USUAL
-              && one.source() instanceof StallReport stall
-              && (!stall.isWholePool()
-                  || stall.activity().equals(EnumValues.RUNTIME_STALL_ACTIVITY_COMPUTE));
+              && (one.source() instanceof StallReport stall
+                  ? !stall.isWholePool()
+                      || stall.activity().equals(EnumValues.RUNTIME_STALL_ACTIVITY_COMPUTE)
+                  : one.weight().role() == Role.LOAD);
       return !one.kind().equals(other.kind())
           && !mayBeHousekeeping
           && (isOnOneNode || work.isHalved());
+    } else if (RepeatedErrors.isBadRequest(one.source())
+        || RepeatedErrors.isBadRequest(other.source())) {
+      return false; // only less work shows that the usual clients are refused
     } else if (other.source() instanceof AbandonedRequests) {
       return one.weight().strength() != Weight.Strength.NONE;
     } else if (one.source() instanceof StallReport stall
@@ -211,12 +215,14 @@ final class WeakSigns {
     List<List<Clue>> groups = List.copyOf(Clue.grouped(signs.stream()));
     Clue first = signs.get(0);
     Statement cause = Clue.describe(groups.get(0));
+    Sentence joined =
+        first.source() instanceof MessageReport ? Sentence.AFTER_QUOTE : Sentence.BOTH;
     Optional<FindingReport> open =
         first.node().alert(KIND, first.id()).flatMap(it -> reporter.find(it.key()));
     return groups.stream()
         .filter(same -> !same.get(0).kind().equals(first.kind()))
         .min(Comparator.comparing(same -> same.get(0).weight().strength()))
-        .map(effect -> Sentence.BOTH.with(cause, Clue.describe(effect)))
+        .map(effect -> joined.with(cause, Clue.describe(effect)))
         .or(() -> open.map(it -> new Statement("{0}", index -> it.sentence())))
         .orElse(cause);
   }
