@@ -5,12 +5,10 @@ import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * Detects a change point in the proportion of bad (slow or failed) requests. It tries each recent
- * second as the onset, and compares the requests before and after it by a binomial likelihood
- * ratio. {@link SteadyChange} and {@link Bursts} find what is too small or too short for that.
+ * Detects a change point in the proportion of bad (slow or failed) requests. It combines three
+ * tests, {@link SuddenChange}, {@link SteadyChange} and {@link Bursts}, and stores their state.
  */
 public final class ChangeDetector {
   /**
@@ -19,36 +17,19 @@ public final class ChangeDetector {
    */
   public static final double THRESHOLD = 12;
 
-  /** Lower than the threshold, since there is only one onset to try. */
-  private static final double THRESHOLD_WITHOUT_PAST = 8;
-
   static final double SUSPICION = 2;
-  private static final double NOTABLE = 4;
-
-  /**
-   * A change needs bad requests in at least this many seconds, spread over {@link
-   * #LASTING_SECONDS}. Three may be enough if all their requests are extremely slow.
-   */
-  private static final int MIN_BAD_SECONDS = 4;
-
-  private static final int LASTING_SECONDS = 8;
+  static final double NOTABLE = 4;
 
   /** If at least this share of requests is bad, their evidence is not discounted. */
   static final double MOST = 0.9;
 
   /** Caps the sample size of the history, because normal behaviour drifts. */
-  private static final int MAX_PAST_OBSERVATIONS = 1_000;
+  static final int MAX_PAST_OBSERVATIONS = 1_000;
 
   /** Longer than a change needs to begin, so that a finding does not flap. */
   static final int RECOVERY_SECONDS = 15;
 
-  private static final int RECOVERY_OBSERVATIONS = 6;
-  private static final long IDLE_TIMEOUT = 5 * MINUTE;
-  private static final int MIN_EXTRA_REQUESTS = 20;
-
-  /** The log-likelihood ratio at which fewer extra requests than that are a surge. */
-  private static final double SURGE = 8;
-
+  static final long IDLE_TIMEOUT = 5 * MINUTE;
   private static final String ACCEPTED = " accepted";
 
   /** Whether a change alerts. It then ends only with evidence, and never becomes the baseline. */
@@ -71,28 +52,15 @@ public final class ChangeDetector {
 
   private final ObservationHistory history = new ObservationHistory();
   private final SteadyChange steady = new SteadyChange();
-  private ObservationWindow window; // null while idle
-  private ChangePoint changePoint = ChangePoint.NONE;
-  private long lastObservedAt = NEVER;
-  private long firstStart = Long.MAX_VALUE;
+  private final SuddenChange sudden = new SuddenChange(history, steady);
   private Bursts bursts; // null unless there was a recent one
-
-  /** Whether the history is known to be good, or was accepted as the new normal. */
-  private boolean hasNormalPast;
 
   /** Whether an operator has accepted a change. Only a further rise is then a fault. */
   private boolean isAccepted;
 
-  private int badWhileChanged;
-  private double goodWhileChanged;
-  private boolean isChanged;
-  private boolean isOngoing;
-  private boolean isNotable;
-  private boolean hasNewObservations;
-
   /** Adds an observation directly to the history, even if it is bad. */
   public void addToHistory(Observation observation) {
-    lastObservedAt = Math.max(lastObservedAt, observation.end());
+    sudden.lastObservedAt = Math.max(sudden.lastObservedAt, observation.end());
     history.add(
         observation.end() / SECOND,
         1,
@@ -102,30 +70,19 @@ public final class ChangeDetector {
   }
 
   public void add(Observation observation) {
-    if (bursts != null && lastObservedAt != NEVER) {
-      bursts.unobserved += Math.max(0, observation.end() - lastObservedAt - MINUTE / 2);
+    if (bursts != null && sudden.lastObservedAt != NEVER) {
+      bursts.unobserved += Math.max(0, observation.end() - sudden.lastObservedAt - MINUTE / 2);
     }
-    lastObservedAt = Math.max(lastObservedAt, observation.end());
-    firstStart = Math.min(firstStart, observation.start());
-    hasNewObservations = true;
     steady.add(observation, history.meanRate);
-    if (observation.isBad()) {
-      window = window == null ? new ObservationWindow() : window;
-      badWhileChanged++;
-    } else {
-      goodWhileChanged += observation.weight();
-    }
-    if ((window == null || !window.add(observation)) && !isChanged) {
-      history.add(observation.end() / SECOND, 1, observation.weight(), 0);
-    }
+    sudden.add(observation);
   }
 
   public boolean isChanged() {
-    return isChanged || steady.isChanged() || hasOnlyBursts();
+    return sudden.isChanged || steady.isChanged() || hasOnlyBursts();
   }
 
   private boolean hasOnlyBursts() {
-    return !isChanged && !steady.isChanged() && bursts != null && bursts.repeat();
+    return !sudden.isChanged && !steady.isChanged() && bursts != null && bursts.repeat();
   }
 
   /** Returns the number of bursts in the current series. */
@@ -139,7 +96,7 @@ public final class ChangeDetector {
    */
   public boolean isSuspicious() {
     return isChanged()
-        || changePoint.evidence() >= SUSPICION
+        || sudden.changePoint.evidence() >= SUSPICION
         || steady.changePoint().evidence() >= NOTABLE;
   }
 
@@ -148,7 +105,7 @@ public final class ChangeDetector {
    * minimum.
    */
   public boolean isNotable() {
-    return isNotable || isSuspicious();
+    return sudden.isNotable || isSuspicious();
   }
 
   /**
@@ -156,20 +113,20 @@ public final class ChangeDetector {
    * yet.
    */
   public boolean isOngoing() {
-    return isChanged ? isOngoing : !steady.isChanged() || steady.isOngoing();
+    return sudden.isChanged ? sudden.isOngoing : !steady.isChanged() || steady.isOngoing();
   }
 
   /** Returns the most likely change point, even if its evidence is weak. */
   public ChangePoint changePoint() {
-    if (!isChanged && steady.isChanged()) {
+    if (!sudden.isChanged && steady.isChanged()) {
       return steady.changePoint();
     }
-    return hasOnlyBursts() ? bursts.changePoint() : changePoint;
+    return hasOnlyBursts() ? bursts.changePoint() : sudden.changePoint;
   }
 
   /** By which factor the rate has grown since the change, plus this many standard errors. */
   public double growth(double errors) {
-    return steady.growth(changePoint().since(), errors, lastObservedAt);
+    return steady.growth(changePoint().since(), errors, sudden.lastObservedAt);
   }
 
   /** Returns the requests per second in the history; 0 if unknown. */
@@ -192,9 +149,11 @@ public final class ChangeDetector {
    * rate.
    */
   public ObservationCounts since(long time) {
-    ObservationCounts sum = window == null ? new ObservationCounts(0) : window.since(time);
-    if (window == null && lastObservedAt >= time) {
-      sum.observations = Math.max(1, history.rate * ((float) (lastObservedAt - time) / SECOND));
+    ObservationCounts sum =
+        sudden.window == null ? new ObservationCounts(0) : sudden.window.since(time);
+    if (sudden.window == null && sudden.lastObservedAt >= time) {
+      sum.observations =
+          Math.max(1, history.rate * ((float) (sudden.lastObservedAt - time) / SECOND));
       sum.weight = sum.observations;
     }
     return sum;
@@ -202,360 +161,77 @@ public final class ChangeDetector {
 
   public State evaluate(ChangePolicy policy, AlertStage alert, long now) {
     if (policy.countsBursts()
-        && window != null
-        && hasNewObservations
-        && !isChanged
+        && sudden.window != null
+        && sudden.hasNewObservations
+        && !sudden.isChanged
         && !isAccepted) {
       bursts = bursts == null ? new Bursts() : bursts;
-      bursts.update(window.seconds, history, policy);
+      bursts.update(sudden.window.seconds, history, policy);
     }
-    boolean isDue = hasNewObservations;
-    State state = evaluateWindow(policy, alert, now);
+    boolean isDue = sudden.hasNewObservations;
+    State state = sudden.evaluate(policy, alert, now);
     if (!steady.isChanged()
-        && (isChanged
+        && (sudden.isChanged
             ? alert != AlertStage.NONE
-            : now - lastObservedAt > IDLE_TIMEOUT && isSuspicious())) {
+            : now - sudden.lastObservedAt > IDLE_TIMEOUT && isSuspicious())) {
       steady.end(); // the window follows this alert alone, or the suspicion is stale
     } else if (isDue) {
-      steady.evaluate(policy.floor(), lastObservedAt);
+      steady.evaluate(policy.floor(), sudden.lastObservedAt);
     }
-    if (steady.isChanged() && !isChanged) {
+    if (steady.isChanged() && !sudden.isChanged) {
       return followSteady(policy, alert, now);
     }
     bursts = alert == AlertStage.ENDING ? null : bursts;
     boolean isAlerting = alert != AlertStage.NONE && hasOnlyBursts();
-    if (bursts != null && (isAlerting ? bursts.areOver(lastObservedAt) : !bursts.areRecent(now))) {
+    if (bursts != null
+        && (isAlerting ? bursts.areOver(sudden.lastObservedAt) : !bursts.areRecent(now))) {
       bursts = null;
     }
     boolean isWatched = bursts != null || isSuspicious();
-    return isChanged ? State.CHANGED : state == State.IDLE && isWatched ? State.USUAL : state;
+    return sudden.isChanged
+        ? State.CHANGED
+        : state == State.IDLE && isWatched ? State.USUAL : state;
   }
 
   private State followSteady(ChangePolicy policy, AlertStage alert, long now) {
     bursts = null;
     ChangePoint change = steady.changePoint();
     double needed = alert == AlertStage.ENDING ? Recovery.CORROBORATED : Recovery.THRESHOLD;
-    if (steady.hasRecovered(needed, lastObservedAt)
-        || (alert == AlertStage.NONE && now - lastObservedAt > IDLE_TIMEOUT)) {
+    if (steady.hasRecovered(needed, sudden.lastObservedAt)
+        || (alert == AlertStage.NONE && now - sudden.lastObservedAt > IDLE_TIMEOUT)) {
       steady.end();
-      return end(State.IDLE);
+      return sudden.end(State.IDLE);
     } else if (alert == AlertStage.NONE && now - change.since() > policy.newNormalAfter()) {
       resetHistory(MAX_PAST_OBSERVATIONS, change.share());
-      return end(State.NEW_NORMAL);
+      return sudden.end(State.NEW_NORMAL);
     }
     return State.CHANGED;
-  }
-
-  private State evaluateWindow(ChangePolicy policy, AlertStage alert, long now) {
-    if (window == null) {
-      return State.IDLE;
-    }
-    boolean isAlerting = isChanged && alert != AlertStage.NONE;
-    window.slide(now, !isChanged, isAlerting, isChanged ? dropped -> {} : history::add);
-    boolean isDue = hasNewObservations;
-    hasNewObservations = false;
-    if (!isAlerting
-        && (window.seconds.isEmpty() || (isChanged && now - lastObservedAt > IDLE_TIMEOUT))) {
-      return end(State.IDLE);
-    }
-    if (isDue && isChanged) {
-      return follow(policy, alert, now);
-    }
-    if (isDue) {
-      findOnset(policy);
-      if (!hasNormalPast && changePoint.evidence() < THRESHOLD / 2) {
-        testWithoutPast(policy);
-      }
-    }
-    return isChanged ? State.CHANGED : State.USUAL;
-  }
-
-  private State end(State state) {
-    if (isChanged) {
-      history.skipGap();
-    }
-    if (isChanged && !steady.isChanged()) {
-      steady.end(); // an episode that was only a hint must not raise the long-term share
-    }
-    window = null;
-    changePoint = ChangePoint.NONE;
-    isChanged = false;
-    isNotable = false;
-    return state;
-  }
-
-  private void findOnset(ChangePolicy policy) {
-    List<ObservationCounts> seconds = window.seconds;
-    double observationsBefore = history.observations;
-    double weightBefore = history.weight;
-    double badBefore = history.badWeight;
-    for (int i = 0; i < seconds.size(); i++) {
-      observationsBefore += seconds.get(i).observations;
-      weightBefore += seconds.get(i).weight;
-      badBefore += seconds.get(i).badWeight;
-    }
-    double allWeight = weightBefore;
-    double allBad = badBefore;
-    changePoint = ChangePoint.NONE;
-    isNotable = false;
-    int onset = -1;
-    ObservationCounts after = new ObservationCounts(0);
-    for (int i = seconds.size() - 1; i >= 0; i--) {
-      ObservationCounts second = seconds.get(i);
-      after.addSecond(second);
-      observationsBefore -= second.observations;
-      weightBefore -= second.weight;
-      badBefore -= second.badWeight;
-      if (second.badObservations == 0 || observationsBefore < 1) {
-        continue;
-      }
-      double usual =
-          Math.max(Math.max(0, badBefore / weightBefore), after.expectedWeight / after.weight);
-      double ratio = ratio(policy, after, usual, observationsBefore);
-      isNotable |= ratio >= NOTABLE && after.badObservations > 1;
-      double evidence = ratio * weight(policy, after, usual);
-      if (evidence > changePoint.evidence()) {
-        onset = i;
-        changePoint =
-            changePointOf(
-                evidence, second, after, usual, allWeight - weightBefore, allBad - badBefore);
-      }
-    }
-    if (changePoint.evidence() >= THRESHOLD && lasts(policy, lowShare(policy), onset)) {
-      seconds.subList(0, onset).forEach(history::add);
-      window.removeFirst(onset);
-      hasNormalPast = true;
-      begin();
-    }
-  }
-
-  private void begin() {
-    isChanged = true;
-    isOngoing = true;
-    goodWhileChanged = 0;
-    badWhileChanged = 0;
-  }
-
-  /** Tests whether more of all requests so far were bad than can be normal. */
-  private void testWithoutPast(ChangePolicy policy) {
-    double normal = policy.maxNormalShare();
-    if (normal >= 1) {
-      return;
-    }
-    ObservationCounts recent = window.since(NEVER);
-    double size = history.observations + recent.observations;
-    double bad = history.observations * history.share() + recent.observations * recent.share();
-    double share = Math.min(1, bad / size);
-    if (Math.min(size, MAX_PAST_OBSERVATIONS) * Binomial.divergence(share, normal)
-        < THRESHOLD_WITHOUT_PAST) {
-      return;
-    }
-    hasNormalPast = share < normal;
-    if (!hasNormalPast && recent.share() > normal && lasts(policy, normal, 0)) {
-      changePoint =
-          ChangePoint.of(
-              firstStart,
-              recent.lastBadEnd,
-              share,
-              0,
-              Math.round(history.observations * history.share()) + recent.badObservations,
-              ChangePoint.Course.FROM_THE_START);
-      resetHistory(0, 0);
-      begin();
-    }
-  }
-
-  private ChangePoint changePointOf(
-      double evidence,
-      ObservationCounts onset,
-      ObservationCounts after,
-      double usual,
-      double weight,
-      double badWeight) {
-    double expected =
-        history.rate * (double) Math.max(1, lastObservedAt / SECOND - onset.second + 1);
-    boolean hasGrown = history.rate > 0 && weight - expected >= MIN_EXTRA_REQUESTS;
-    // Too few requests were expected to tell whether they are still good.
-    boolean wasIdle = expected < 3;
-    boolean isMoreTraffic =
-        hasGrown && (wasIdle || isMoreTraffic(weight / expected, badWeight / weight));
-    return new ChangePoint(
-        evidence,
-        onset.firstBadStart,
-        after.lastBadEnd,
-        after.share(),
-        usual,
-        after.badObservations,
-        isMoreTraffic || (wasIdle && isSurge(onset, after)),
-        hasGrown ? weight / expected : 1,
-        ChangePoint.Course.RISE);
-  }
-
-  /** Whether the normal rate is closer to the rate of good requests than to the total rate. */
-  static boolean isMoreTraffic(double growth, double badShare) {
-    return growth >= 1.5 && (1 - badShare) * growth * growth >= 1;
-  }
-
-  /**
-   * Tests the number of requests against a Poisson process at the usual rate. In a quiet night, a
-   * job becomes a change long before it has sent many requests.
-   */
-  private boolean isSurge(ObservationCounts onset, ObservationCounts after) {
-    double seconds = 1 + (double) (lastObservedAt - onset.firstBadStart) / SECOND;
-    double growth = after.weight / (history.peakRate() * seconds);
-    return history.rate > 0
-        && growth > 1
-        && after.observations * (Math.log(growth) - 1 + 1 / growth) >= SURGE;
-  }
-
-  private static double ratio(
-      ChangePolicy policy, ObservationCounts after, double usualShare, double observationsBefore) {
-    double share = after.share();
-    double before = observationsBefore + policy.priorObservations();
-    double usual = Math.max(usualShare * observationsBefore / before, policy.minChance());
-    return share * (1 - usual) > policy.minOddsRatio() * usual * (1 - share)
-        ? Binomial.evidence(
-            share, after.observations, usual, Math.min(before, MAX_PAST_OBSERVATIONS))
-        : 0;
-  }
-
-  /**
-   * Returns the factor for the evidence. Bad requests are correlated, so a small share of them is
-   * discounted.
-   */
-  private static double weight(ChangePolicy policy, ObservationCounts after, double usualShare) {
-    if (after.share() < Math.max(policy.minShare(), usualShare + policy.minShare() / 2)) {
-      return 0;
-    }
-    if (after.extremeWeight >= MOST * after.weight
-        && usualShare < (policy.areExtremesRare() ? 2 : 1) * policy.minShare()) {
-      return 2; // nearly all are extremely slow
-    }
-    double majority = Math.min(1, after.share() / MOST);
-    return policy.minorityWeight() + (1 - policy.minorityWeight()) * majority * majority;
-  }
-
-  /** Returns true if the bad requests persist. One or two short stalls are not a change. */
-  private boolean lasts(ChangePolicy policy, double minShare, int onset) {
-    List<ObservationCounts> seconds = window.seconds;
-    double badSeconds = 0;
-    long lastBad = 0;
-    for (ObservationCounts second : seconds.subList(onset, seconds.size())) {
-      if (second.share() >= minShare) {
-        badSeconds +=
-            policy.areExtremesRare() && second.extremeWeight >= MOST * second.weight ? 1.5 : 1;
-        lastBad = second.second;
-      }
-    }
-    return badSeconds >= MIN_BAD_SECONDS && lastBad - seconds.get(onset).second >= LASTING_SECONDS;
-  }
-
-  /**
-   * Returns the share below which requests count as normal again. It lies between the normal share
-   * and the changed one.
-   */
-  private double lowShare(ChangePolicy policy) {
-    double usual = changePoint.usualShare();
-    return usual
-        + Math.min(policy.minShare() / 2, (changePoint.share() - usual) / 2)
-        + usual * (changePoint.share() - usual);
-  }
-
-  private State follow(ChangePolicy policy, AlertStage alert, long now) {
-    double enough = Math.max(RECOVERY_OBSERVATIONS, 5 / changePoint.share());
-    ObservationCounts latest = window.latest(RECOVERY_SECONDS, enough);
-    boolean lacksPast = changePoint.course() == ChangePoint.Course.FROM_THE_START;
-    boolean isDiluted = latest.share() < lowShare(policy) && keepsItsRate(latest);
-    boolean looksNormal = latest.share() < lowShare(policy) && !isDiluted;
-    boolean hasEnded =
-        switch (alert) {
-          case NONE -> looksNormal;
-          case FIRING ->
-              looksNormal && Recovery.evidence(window, changePoint, policy) >= Recovery.THRESHOLD;
-          case ENDING -> Recovery.evidence(window, changePoint, policy) >= Recovery.CORROBORATED;
-        };
-    if (hasEnded) {
-      if (lacksPast) {
-        resetHistory(latest.observations, Math.min(latest.share(), lowShare(policy)));
-        hasNormalPast = true;
-      } else if (alert == AlertStage.FIRING && policy.countsBursts()) {
-        steady.takeOver(changePoint, window.latest(Recovery.MIN_SECONDS, 0), policy.floor());
-      }
-      return end(State.IDLE);
-    }
-    if (alert == AlertStage.NONE && now - changePoint.since() > policy.newNormalAfter()) {
-      resetHistory(latest.observations, latest.share());
-      hasNormalPast = true;
-      return end(State.NEW_NORMAL);
-    }
-    double halfway = (changePoint.usualShare() + changePoint.share()) / 2;
-    isOngoing = window.latest(3, enough / 2).share() >= halfway;
-    ObservationCounts all = window.since(changePoint.since());
-    if (all.badObservations == 0) {
-      return State.CHANGED; // its recovery is measured against the fault's last level
-    }
-    double evidence =
-        ratio(
-                policy,
-                all,
-                changePoint.usualShare(),
-                lacksPast ? MAX_PAST_OBSERVATIONS : history.observations)
-            * weight(policy, all, changePoint.usualShare());
-    // While the fault fades, keep reporting the figures of its peak.
-    boolean isFading =
-        window.latest(3, enough / 2).share() < all.share() && all.share() < changePoint.share();
-    boolean isStillBad = isDiluted || window.latest(3, 1).share() >= lowShare(policy);
-    changePoint =
-        new ChangePoint(
-            Math.max(evidence, changePoint.evidence()),
-            changePoint.since(),
-            isStillBad ? all.lastBadEnd : changePoint.lastBad(),
-            isFading && !(lacksPast && isOngoing && changePoint.share() < MOST)
-                ? changePoint.share()
-                : all.share(),
-            changePoint.usualShare(),
-            changePoint.badObservations() + (isStillBad ? badWhileChanged : 0),
-            changePoint.isMoreTraffic() && !(isStillBad && hasLostItsGoodRequests()),
-            changePoint.growth(),
-            changePoint.course());
-    badWhileChanged = 0;
-    return State.CHANGED;
-  }
-
-  /** More good requests lower the share of bad ones, but that is no recovery. */
-  private boolean keepsItsRate(ObservationCounts latest) {
-    double seconds = (double) (changePoint.lastBad() - changePoint.since()) / SECOND;
-    double recent = window.latest(RECOVERY_SECONDS, 0).badObservations / (double) RECOVERY_SECONDS;
-    return changePoint.course() == ChangePoint.Course.RISE
-        && latest.share() > 2 * changePoint.usualShare()
-        && latest.badObservations >= RECOVERY_OBSERVATIONS
-        && recent >= (double) changePoint.badObservations() / Math.max(1, seconds) / 2;
   }
 
   /** When the latest request ended. */
   public long lastObservedAt() {
-    return lastObservedAt;
+    return sudden.lastObservedAt;
   }
 
   /** Ends a change whose requests are no longer made. */
   public State abandon() {
     bursts = null;
     steady.end();
-    return end(State.IDLE);
+    return sudden.end(State.IDLE);
   }
 
   /** Makes the present share of bad requests the baseline. */
   public void accept() {
-    if (steady.isChanged() && !isChanged) {
+    if (steady.isChanged() && !sudden.isChanged) {
       resetHistory(MAX_PAST_OBSERVATIONS, steady.changePoint().share());
-    } else if (window != null && !window.seconds.isEmpty() && !hasOnlyBursts()) {
-      ObservationCounts latest = window.latest(RECOVERY_SECONDS, 100);
+    } else if (sudden.window != null && !sudden.window.seconds.isEmpty() && !hasOnlyBursts()) {
+      ObservationCounts latest = sudden.window.latest(RECOVERY_SECONDS, 100);
       resetHistory(latest.observations, latest.share());
-    } else if (isChanged) {
-      resetHistory(Recovery.LEVEL_OBSERVATIONS, changePoint.share());
+    } else if (sudden.isChanged) {
+      resetHistory(Recovery.LEVEL_OBSERVATIONS, sudden.changePoint.share());
     }
     isAccepted = true;
-    hasNormalPast = true;
+    sudden.hasNormalPast = true;
     var unused = abandon();
   }
 
@@ -597,27 +273,13 @@ public final class ChangeDetector {
     } else if (change.isSteady()) {
       steady.begin(change);
     } else {
-      window = new ObservationWindow();
-      hasNewObservations = false;
-      changePoint = change;
-      begin();
+      sudden.resume(change);
     }
-  }
-
-  private boolean hasLostItsGoodRequests() {
-    double expected = history.steadyRate() * (double) window.length();
-    if (expected >= MIN_EXTRA_REQUESTS) {
-      return window.goodWeight() < expected / 4;
-    }
-    // The window is too short for so little traffic, and the rate is less exact.
-    double sinceOnset = history.rate * (double) (lastObservedAt - changePoint.since()) / SECOND;
-    return sinceOnset >= MIN_EXTRA_REQUESTS && goodWhileChanged < sinceOnset / 20;
   }
 
   /** Replaces the history with this many observations, of which {@code share} were bad. */
   public void resetHistory(float observations, double share) {
-    history.reset(observations, share);
-    steady.reset(observations, share);
+    sudden.resetHistory(observations, share);
   }
 
   /** Serializes the history. */
@@ -635,6 +297,6 @@ public final class ChangeDetector {
     history.restore(parts[0]);
     steady.restore(parts[parts.length - 1]);
     isAccepted = text.endsWith(ACCEPTED);
-    hasNormalPast |= isAccepted;
+    sudden.hasNormalPast |= isAccepted;
   }
 }

@@ -188,7 +188,7 @@ final class SteadyChange {
             after.share(),
             best.normal(),
             after.badObservations,
-            ChangeDetector.isMoreTraffic(growth, after.share()),
+            SuddenChange.isMoreTraffic(growth, after.share()),
             growth,
             ChangePoint.Course.STEADY);
     if (changePoint.evidence() >= ChangeDetector.THRESHOLD
