@@ -9,7 +9,7 @@ import {counted, figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {moduleOf} from '../protocols/family.js';
 import {loaderOf} from '../protocols/sources.js';
-import {reportPictures} from './report-pictures.js';
+import {reportPictures, socketWrites} from './report-pictures.js';
 
 /**
  * @typedef {import('../model/incidents.js').Finding} Finding
@@ -37,10 +37,11 @@ export async function picturesOf(finding, registry, isOfBrokers) {
   const {kind, subjects} = finding;
   if (kind === 'clock-skew') return []; // only a trace shows the order of its spans
   if (!registry.findings.has(kind)) return []; // an operator's rule
-  if (familyOf(finding, registry) === 'runtime') {
+  if (familyOf(finding, registry) === 'runtime' && kind !== 'abandoned-requests') {
     const [node] = affectedNodes(finding);
     const ofNode = node === undefined ? [] : [(await import('./node-picture.js')).nodePicture(node, finding)];
-    return isOfBrokers ? [await panelOf('replication', finding, registry), ...ofNode] : ofNode;
+    const own = ['less-work', 'impaired-work'].includes(kind) ? [socketWrites(finding), ...ofNode] : ofNode;
+    return isOfBrokers ? [await panelOf('replication', finding, registry), ...own] : own;
   }
   const ofReports = reportPictures(finding);
   if (ofReports) return ofReports;
@@ -54,7 +55,7 @@ export async function picturesOf(finding, registry, isOfBrokers) {
   if (GONE.includes(kind)) return [activity];
   const operation = finding.evidence.find(each => each.span)?.span ?? '';
   const family = familyOf(finding, registry);
-  if (kind === 'slow-replica' && operation) {
+  if (['slow-replica', 'abandoned-requests'].includes(kind) && operation) {
     return [
       comparison(`Mean duration of ${operation}`, [operation], (cells, frame, title) => {
         const points = besidePeers(ofOneKind(cells, subjects), subjects);

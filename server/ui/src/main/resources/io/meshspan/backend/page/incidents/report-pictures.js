@@ -1,6 +1,7 @@
 // @ts-check
 // The charts of findings whose evidence is a figure that servers report at intervals.
 import {curves} from '../charts/curves.js';
+import {affectedNodes} from '../model/service-findings.js';
 import {figure, groups, sum} from '../model/sums.js';
 import {duration} from '../model/time.js';
 import {loaderOf} from '../protocols/sources.js';
@@ -13,6 +14,7 @@ import {loaderOf} from '../protocols/sources.js';
 
 const CLIENT_NAMES = ['mesh.client.id', 'mesh.client.user', 'mesh.client.address'];
 const STEP_MILLIS = 10_000;
+const WRITES = 'runtime.socket.writes';
 
 /** @param {number} value */
 const seconds = value => duration(value * 1e9);
@@ -100,5 +102,25 @@ const freeSpace = node => ({
       source: 'cells',
       draw: frame => curves(title, points, frame, {format: share => `${figure(share)} %`}),
     };
+  },
+});
+
+/** The work of a finding's nodes. @param {import('../model/incidents.js').Finding} finding @returns {import('./pictures.js').Picture} */
+export const socketWrites = finding => ({
+  load: loaderOf({cells: {name: ['runtime.status'], value: [WRITES], shortestStep: STEP_MILLIS}}),
+  panel(/** @type {{cells: Cell[]}} */ {cells}) {
+    const title = 'Socket writes/s';
+    const own = cells.filter(({node, values}) => values[WRITES] && affectedNodes(finding).includes(node));
+    const points = [...groups(own, cell => cell.node)].flatMap(([series, some]) =>
+      some
+        .toSorted((a, b) => a.at - b.at)
+        .flatMap(({at, values, href}, index, all) => {
+          const before = all[index - 1];
+          const added = (values[WRITES]?.last ?? 0) - (before?.values[WRITES]?.last ?? Infinity);
+          // A restart resets the total.
+          return added < 0 ? [] : [{series, at, value: (1000 * added) / (at - before.at), href}];
+        }),
+    );
+    return {title, source: 'cells', draw: frame => points.length > 0 && curves(title, points, frame)};
   },
 });

@@ -22,6 +22,8 @@ const STEPS = 40;
 /** A queue's name ends in the value of one of these. */
 const DESTINATIONS = ['messaging.destination.template', 'messaging.destination.name', 'messaging.destination'];
 
+const STATUS_CODES = ['http.response.status_code', 'http.status_code', 'status', 'rpc.grpc.status_code'];
+
 /** @type {Readonly<Record<string, string>>} */
 const VERBS = Object.freeze({PRODUCER: 'sent', CONSUMER: 'consumed'});
 
@@ -43,7 +45,20 @@ export function requestPictures(finding) {
     case 'slow-calls':
       return [bothEnds(name, finding), latency];
     case 'queue-delay':
-      return [throughput(name)];
+      return [throughput(cell => isIn(cell, queue => name.endsWith(` ${queue}`)))];
+    case 'stopped-consumer':
+      // Its evidence is the sends, and only its sentence names the consumer's queue.
+      return [
+        throughput(cell =>
+          cell.kind === 'PRODUCER'
+            ? evidenceNames(finding).includes(cell.name)
+            : cell.service === name && isIn(cell, queue => finding.sentence.includes(` ${queue} `)),
+        ),
+      ];
+    case 'no-requests':
+      return [requestRates(`Requests/s of ${name}`, name, [], cell => cell.name)];
+    case 'refused-requests':
+      return [requestRates('Requests/s by status code', name, evidenceNames(finding), statusOf)];
     case 'incomplete-requests':
       return [callsPerRequest(name)];
     default:
@@ -145,23 +160,57 @@ const bothEnds = (name, finding) => ({
   },
 });
 
-/** A queue grows while more is sent than consumed. @param {string} name @returns {Picture} */
-const throughput = name => ({
+/** @param {Cell} cell @param {(queue: string) => boolean} matches */
+const isIn = ({by}, matches) => DESTINATIONS.some(key => by[key] && matches(by[key]));
+
+/** @param {Cell} cell */
+const statusOf = ({by}) => STATUS_CODES.map(key => by[key]).find(Boolean) ?? 'none';
+
+/**
+ * Whole steps only, since a part of one would look like a drop.
+ * @param {Cell[]} cells @param {(cell: Cell) => string} seriesOf @param {{from: number, to: number}} frame
+ * @param {Cell[]} steps in these, a series that has stopped has the rate 0
+ */
+const ratesOf = (cells, seriesOf, {from, to}, steps = cells) =>
+  [...groups(cells, seriesOf)].flatMap(([series, some]) =>
+    curveOf(
+      series,
+      [...some, ...steps.map(cell => ({...cell, count: 0, errors: 0, href: ''}))].filter(
+        cell => cell.from >= from && cell.to <= to,
+      ),
+      same => (1000 * spans(same)) / (same[0].to - same[0].from),
+    ).sort((a, b) => a.at - b.at),
+  );
+
+/** A queue grows while more is sent than consumed. @param {(cell: Cell) => boolean} isOwn @returns {Picture} */
+const throughput = isOwn => ({
   load: loaderOf({cells: {name: [], by: DESTINATIONS, steps: STEPS}}, '{ span.messaging.system != "" }'),
   panel(/** @type {{cells: Cell[]}} */ {cells}) {
     const title = 'Messages/s';
-    const own = cells.filter(
-      ({kind, by}) => kind in VERBS && DESTINATIONS.some(key => by[key] && name.endsWith(` ${by[key]}`)),
-    );
-    // A consumer that has stopped has the rate 0 in the steps of the others.
-    const points = [...groups(own, cell => `${VERBS[cell.kind]} by ${cell.service}`)].flatMap(([series, some]) =>
-      curveOf(
-        series,
-        [...some, ...own.map(cell => ({...cell, count: 0, errors: 0, href: ''}))],
-        same => (1000 * spans(same)) / (same[0].to - same[0].from),
-      ),
-    );
-    return {title, source: 'cells', draw: frame => curves(title, points, frame)};
+    const own = cells.filter(cell => cell.kind in VERBS && isOwn(cell));
+    const seriesOf = (/** @type {Cell} */ cell) => `${VERBS[cell.kind]} by ${cell.service}`;
+    return {title, source: 'cells', draw: frame => curves(title, ratesOf(own, seriesOf, frame), frame)};
+  },
+});
+
+/**
+ * @param {string} title @param {string} service @param {string[]} name of the operations; empty for all
+ * @param {(cell: Cell) => string} seriesOf
+ * @returns {Picture}
+ */
+const requestRates = (title, service, name, seriesOf) => ({
+  load: loaderOf(
+    {cells: {name, by: STATUS_CODES, steps: STEPS}},
+    `{ resource.service.name = ${JSON.stringify(service)} }`,
+  ),
+  panel(/** @type {{cells: Cell[]}} */ {cells}) {
+    // Its other spans give the steps in which it has served nothing.
+    const served = cells.filter(cell => cell.kind === 'SERVER');
+    return {
+      title,
+      source: 'cells',
+      draw: frame => served.length > 0 && curves(title, ratesOf(served, seriesOf, frame, cells), frame),
+    };
   },
 });
 

@@ -9,12 +9,13 @@ import {epochNanos} from '../model/sums.js';
 /** The kinds whose evidence is a failed span, and those whose evidence is a slow one. Other evidence is a report. */
 const FAILED = /^(failing-.*|unanswered-calls|revert|out-of-gas)$/;
 const SLOW =
-  /^(slow-(replica|service|calls|dependency|follower)|straggler|inference-contention|queue-delay|incomplete-requests)$/;
+  /^(slow-(replica|service|calls|dependency|follower)|straggler|inference-contention|queue-delay|(incomplete|abandoned)-requests)$/;
 
 /** @param {import('../model/incidents.js').Incident} incident */
 export function traceLinks({cause, consequences}) {
   const {about, evidence, mesh, kind, since} = cause;
-  const example = FAILED.test(kind) || SLOW.test(kind) ? evidence.find(each => each.span) : undefined;
+  const isRefused = kind === 'refused-requests';
+  const example = FAILED.test(kind) || SLOW.test(kind) || isRefused ? evidence.find(each => each.span) : undefined;
   const [subject] = about.filter(({type, member}) => type === 'service' || (type === 'node' && !member));
   const [name = ''] = subject?.names ?? [];
   const node = example ? localName(example.node, mesh) : name;
@@ -31,7 +32,9 @@ export function traceLinks({cause, consequences}) {
     html`<a class=${name} href=${href}>${text}</a>`;
   return [
     failure && link('failed', pathTo('/traces', {...failed, failed: 'on'}), 'Failed traces'),
-    link('slowest', pathTo('/traces', {...own, sort: 'duration'}), 'Slowest traces'),
+    isRefused && example
+      ? link('refused', pathTo(`/trace/${example.trace}`), 'A refused request')
+      : link('slowest', pathTo('/traces', {...own, sort: 'duration'}), 'Slowest traces'),
     example &&
       link(
         'compare',
