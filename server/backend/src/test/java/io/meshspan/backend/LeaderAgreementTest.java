@@ -170,15 +170,13 @@ final class LeaderAgreementTest {
     for (Change line :
         ChangeReport.of(queries, range, Optional.empty(), List.of(), Focus.NONE).changes()) {
       Matcher matcher = NEW_LEADER.matcher(line.text());
-      boolean isInRange =
-          (line.text().startsWith("lost")
-                  ? line.until().orElse(Long.MAX_VALUE)
-                  : line.until().or(line::at).orElse(0L))
-              >= range.startEpochNanos();
-      if (line.type() == ChangeType.STATE && isInRange && matcher.find()) {
-        // A line without an end is of a node that still has no leader, or of a single election.
-        named.add(
-            line.until().isEmpty() && line.text().startsWith("lost") ? "none" : matcher.group(1));
+      boolean isLeaderless = line.until().isEmpty() && line.text().startsWith("lost");
+      // Earlier elections are listed too. One that took under a second has no end.
+      long end = line.until().orElse(line.at().orElse(0L) + SECOND);
+      if (line.type() == ChangeType.STATE
+          && (isLeaderless || end >= range.startEpochNanos())
+          && matcher.find()) {
+        named.add(isLeaderless ? "none" : matcher.group(1));
       }
     }
     assertThat(named).as("lines about the leader in %s", range).isNotEmpty();

@@ -13,6 +13,7 @@ import io.meshspan.model.names.KindNames;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.changes.ChangeReport;
+import io.meshspan.query.changes.ChangeType;
 import io.meshspan.query.changes.Focus;
 import io.meshspan.query.protocols.Meshes;
 import io.meshspan.store.TimeRange;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -45,9 +47,15 @@ public record ChangeReports(
   /** The cause of a long incident is at its beginning. */
   private static final long MAX_LENGTH = 10 * Times.MINUTE;
 
-  /** Like invariants, these kinds compare the spans of several nodes. */
-  private static final Set<String> DISAGREEMENTS =
-      Set.of(KindNames.CLOCK_SKEW, KindNames.LOST_RECORDS);
+  /** Only the diagnosis derives the facts of these kinds, and those of invariants. */
+  private static final Map<String, ChangeType> DERIVED =
+      Map.of(
+          KindNames.CLOCK_SKEW,
+          ChangeType.DIFFERS,
+          KindNames.LOST_RECORDS,
+          ChangeType.DIFFERS,
+          KindNames.LESS_WORK,
+          ChangeType.FEWER);
 
   /** Takes the current findings and settings of a backend. */
   public static ChangeReports of(
@@ -158,25 +166,38 @@ public record ChangeReports(
     long last = Math.max(0, Math.min(end, now));
     TimeRange range = new TimeRange(Math.max(0, Math.min(start, last)), last);
     return ChangeReport.of(
-        mesh.map(queries::inMesh).orElse(queries), range, service, earlier, focusOf(incidents));
+        mesh.map(queries::inMesh).orElse(queries),
+        range,
+        service,
+        earlier,
+        focusOf(incidents, range));
   }
 
-  private Focus focusOf(Stream<Incident> incidents) {
+  private Focus focusOf(Stream<Incident> incidents, TimeRange range) {
     Set<String> words = new HashSet<>();
-    List<Focus.Disagreement> disagreements = new ArrayList<>();
-    for (Finding root : incidents.map(Incident::root).toList()) {
-      FindingReport it = root.report();
-      words.addAll(it.subjectTexts());
-      it.evidence().forEach(span -> words.add(span.name()));
-      if (!describer.kindOf(root).invariants().isEmpty() || DISAGREEMENTS.contains(it.kind())) {
+    for (FindingReport each : incidents.map(it -> it.root().report()).toList()) {
+      words.addAll(each.subjectTexts());
+      each.evidence().forEach(span -> words.add(span.name()));
+    }
+    List<Focus.Derived> facts = new ArrayList<>();
+    for (Finding each : findings) {
+      FindingReport it = each.report();
+      ChangeType type =
+          describer.kindOf(each).invariants().isEmpty()
+              ? DERIVED.get(it.kind())
+              : ChangeType.DIFFERS;
+      if (type != null
+          && !each.isWithdrawn()
+          && it.since() <= range.endEpochNanos()
+          && each.until().orElse(now) >= range.startEpochNanos()) {
         List<String> own = it.nodes().toList();
         List<String> nodes =
             own.isEmpty() ? it.evidence().stream().map(SpanRef::node).toList() : own;
-        Optional<Long> until = root.until().stream().boxed().findFirst();
-        disagreements.add(new Focus.Disagreement(nodes, it.since(), until, it.sentence()));
+        Optional<Long> until = each.until().stream().boxed().findFirst();
+        facts.add(new Focus.Derived(type, it.mesh(), nodes, it.since(), until, it.sentence()));
       }
     }
-    return new Focus(words, disagreements);
+    return new Focus(words, facts);
   }
 
   private void requireStored(MeshId mesh) {

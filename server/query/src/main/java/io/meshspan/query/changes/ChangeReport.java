@@ -107,21 +107,29 @@ public record ChangeReport(
     scan.facts.removeIf(each -> !isCounted && OF_ABSENCE.contains(each.type));
 
     Function<Node, String> names = scan.names();
-    for (Focus.Disagreement each : focus.disagreements()) {
+    for (Focus.Derived each : focus.facts()) {
       scan.nodes().stream()
-          .filter(it -> each.nodes().contains(it.mesh.local(names.apply(it))))
-          .map(it -> scan.add(ChangeType.DIFFERS, each, it, each.since(), each.text()))
-          .forEach(it -> it.until(each.until()).rank(Rank.CAUSE).weight(3));
+          .filter(
+              it ->
+                  it.mesh.equals(each.mesh())
+                      && each.nodes().contains(it.mesh.local(names.apply(it))))
+          .map(it -> scan.add(each.type(), each, it, each.since(), each.text()))
+          .forEach(
+              it ->
+                  it.until(each.until())
+                      .rank(each.type() == ChangeType.DIFFERS ? Rank.CAUSE : Rank.SIGN)
+                      .weight(3));
     }
-    Stories stories = new Stories(new Lines(scan, names).all(), window, focus.words());
-    List<Line> lines = stories.inOrder();
-    Map<ChangeType, Integer> removed = shorten(lines, stories);
+    List<Line> unordered = new Lines(scan, names).all();
+    new Stories(window).group(unordered);
+    List<Line> lines = new ArrayList<>(new Summary(window, focus.words()).order(unordered));
+    Map<ChangeType, Integer> removed = shorten(lines);
     List<Change> numbered = new ArrayList<>();
     Map<Line, Integer> firsts = new HashMap<>();
     for (Line each : lines) {
       int number = numbered.size() + 1;
-      int story = firsts.computeIfAbsent(stories.originOf(each), any -> number);
-      numbered.add(each.change.placed(number, story, stories.isInSummary(each)));
+      int story = firsts.computeIfAbsent(each.origin, any -> number);
+      numbered.add(each.change.placed(number, story, each.isInSummary));
     }
     List<String> summary = summaryOf(scan, removed);
     if (!scan.truncated.isEmpty()) {
@@ -182,12 +190,12 @@ public record ChangeReport(
   }
 
   /** Removes the least important lines until the rest fits, and counts them by type. */
-  private static Map<ChangeType, Integer> shorten(List<Line> lines, Stories stories) {
+  private static Map<ChangeType, Integer> shorten(List<Line> lines) {
     Map<ChangeType, Integer> removed = new EnumMap<>(ChangeType.class);
     Set<Line> kept = new HashSet<>();
     int size = RESERVED;
     for (Line each :
-        lines.stream().sorted(Comparator.comparingDouble(it -> -stories.priorityOf(it))).toList()) {
+        lines.stream().sorted(Comparator.comparingDouble(it -> -Summary.priorityOf(it))).toList()) {
       size += each.change.size();
       if (size <= MAX_CHARACTERS) {
         kept.add(each);

@@ -142,7 +142,8 @@ final class Lines {
     for (Node node : nodes) {
       Collections.addAll(words, node.mesh.local(names.apply(node)), node.service());
     }
-    Change change =
+    Line line = new Line();
+    line.change =
         new Change(
             0,
             0,
@@ -160,7 +161,13 @@ final class Lines {
                 .orElseGet(() -> window.rateChart("spans", shown.node.spans)),
             shown.trace,
             shown.stack);
-    return new Line(change, shown, nodes, peers, words, end);
+    line.fact = shown;
+    line.nodes = nodes;
+    line.peers = peers;
+    line.words = words;
+    line.at = at;
+    line.end = end;
+    return line;
   }
 
   /** Adds its name to each address of another node. */

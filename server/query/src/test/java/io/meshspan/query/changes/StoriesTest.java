@@ -195,4 +195,26 @@ class StoriesTest {
     assertThat(text.lines().toList().get(1)).startsWith("The time limit was reached");
     assertThat(text).doesNotContain("Nothing", "Unchanged", "Not observed");
   }
+
+  @Test
+  void aShortOutageIsInTheSummaryAndAShortSlowdownIsFolded() {
+    every(
+        0.25,
+        second -> {
+          script.span(
+              second,
+              "shop a",
+              "GET /",
+              "http.response.status_code=" + (second >= 320 && second < 326 ? 500 : 200));
+          script.span(
+              (long) (1e6 + 4 * second),
+              second,
+              second >= 360 && second < 368 ? 1.5 : 0.01,
+              "stock a",
+              "GET /");
+        });
+
+    assertThat(script.lines()).hasSize(2);
+    assertThat(summary()).singleElement().asString().startsWith("failing shop: HTTP 500");
+  }
 }
