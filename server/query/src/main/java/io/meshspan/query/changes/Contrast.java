@@ -26,7 +26,7 @@ final class Contrast {
   private static final Pattern IGNORED =
       Pattern.compile(
           "(thread|exception|error|code|otel)\\..*|runtime\\.span\\.cpu_time|mesh\\.node\\.id|.*(status_code|\\.port"
-              + "|\\.index|\\.offset(\\..*)?|\\.height|\\.nonce|\\.number|\\.round|\\.generation)");
+              + "|\\.index|\\.offset(\\..*)?|\\.height|\\.nonce|\\.number|\\.round|\\.generation|\\.term)");
 
   /** A value that half of the usual spans have is on this many with a probability of 1 in 64. */
   private static final int MIN_EXAMPLES = 6;

@@ -34,6 +34,8 @@ final class Declarations {
   /** The enums that say whether all is well. */
   private static final Pattern STATE = Pattern.compile("\\.(outcome|state|reached|valid)$");
 
+  private static final Pattern UUID = Pattern.compile("^([0-9a-f]{8})-[0-9a-f-]{27}$");
+
   /** Hashes and random IDs. */
   private static final Pattern OPAQUE =
       Pattern.compile("(0x|hmac:)?[0-9a-f]{12,}|(0x|hmac:)[0-9a-f]+");
@@ -41,7 +43,7 @@ final class Declarations {
   /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol|.*\\.(round|cycle\\.number)"
+          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol|.*\\.(round|cycle\\.number|model\\.version)"
               + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.(?!end|committed).*)");
 
   /**
@@ -71,6 +73,10 @@ final class Declarations {
   private final Map<String, List<Key>> spans = new HashMap<>();
   private final Map<String, List<Key>> events = new TreeMap<>();
 
+  /**
+   * The spans, events and values that are evidence of findings. Other values of such an attribute
+   * are a weak sign.
+   */
   private final Map<String, Rank> problems = new HashMap<>();
 
   Declarations(FamilyClassifier classifier) {
@@ -85,12 +91,14 @@ final class Declarations {
     events.remove(SpanActivity.EVENT);
     for (JsonNode kind : registry.path("findings")) {
       for (JsonNode each : kind.path("evidence")) {
-        // A condition on a value does not make the span itself a problem.
-        if (Stream.of("attribute", "slow", "unique", "converges").noneMatch(each::has)) {
-          Rank rank = kind.path("role").asText().equals("harm") ? Rank.SIGN : Rank.CAUSE;
+        Rank rank = kind.path("role").asText().equals("harm") ? Rank.HARM : Rank.CAUSE;
+        if (each.has("is")) {
+          problems.put(each.path("attribute").asText() + "=" + each.path("is").asText(), rank);
+          problems.put(each.path("attribute").asText(), Rank.SIGN);
+        } else if (Stream.of("attribute", "slow", "unique", "converges").noneMatch(each::has)) {
           problems.merge(
               each.path(each.has("event") ? "event" : "span").asText(),
-              rank,
+              rank == Rank.HARM ? Rank.SIGN : rank,
               BinaryOperator.maxBy(Rank::compareTo));
         }
       }
@@ -142,18 +150,20 @@ final class Declarations {
           ? Rank.MINOR
           : Rank.CAUSE;
     }
-    List<Key> states =
-        keysOf(name).stream()
-            .filter(
-                it ->
-                    it.isEnum() && STATE.matcher(it.name()).find() && fields.get(it.name()) != null)
-            .toList();
     Rank declared = problems.getOrDefault(name, Rank.MINOR);
-    return states.isEmpty()
-        ? declared
-        : states.stream().allMatch(it -> fields.text(it.name()).equals(it.usual()))
-            ? Rank.MINOR
-            : declared == Rank.CAUSE ? declared : Rank.HARM;
+    Rank bad = declared == Rank.CAUSE ? declared : Rank.HARM;
+    return keysOf(name).stream()
+        .filter(it -> it.isEnum() && STATE.matcher(it.name()).find())
+        .filter(it -> fields.get(it.name()) != null)
+        .map(
+            it ->
+                fields.text(it.name()).equals(it.usual())
+                    ? Rank.MINOR
+                    : problems.getOrDefault(
+                        it.name() + "=" + fields.text(it.name()),
+                        problems.getOrDefault(it.name(), bad)))
+        .max(Rank::compareTo)
+        .orElse(declared);
   }
 
   /** Empty for a span that is not typed. */
@@ -180,7 +190,10 @@ final class Declarations {
     for (Key key : keysOf(name)) {
       AttributeValue value = key.isSubject() ? fields.get(key.name()) : null;
       if (value != null && !value.text().isEmpty()) {
-        subject.add(key.label().replaceFirst(".* ", "") + " " + value.text());
+        subject.add(
+            key.label().replaceFirst(".* ", "")
+                + " "
+                + UUID.matcher(value.text()).replaceAll("$1"));
       }
     }
     return subject.toString();

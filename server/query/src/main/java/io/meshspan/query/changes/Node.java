@@ -31,6 +31,9 @@ final class Node {
 
   long firstAt = Long.MAX_VALUE;
 
+  /** Whether it reports a status every few seconds. */
+  boolean hasHeartbeat;
+
   Node(Resource resource, String nodeId, boolean isMember, int steps) {
     this.isMember = isMember;
     this.resource = resource;

@@ -52,9 +52,12 @@ final class OperationChanges {
 
   private final ChangeScan scan;
   private final Window window;
+  private final Collection<Operation> operations;
   private final Map<Shift, Choice> choices;
 
-  private OperationChanges(ChangeScan scan, Map<Shift, Choice> choices) {
+  private OperationChanges(
+      ChangeScan scan, Collection<Operation> operations, Map<Shift, Choice> choices) {
+    this.operations = operations;
     this.scan = scan;
     this.choices = choices;
     window = scan.window;
@@ -77,12 +80,18 @@ final class OperationChanges {
     if (!scan.hasRoom(shifts.size() - 1, MAX_SHIFTS, "operations")) {
       shifts.subList(MAX_SHIFTS, shifts.size()).clear();
     }
-    new OperationChanges(scan, Examples.of(scan, reader, shifts)).report();
+    new OperationChanges(scan, operations, Examples.of(scan, reader, shifts)).report();
   }
 
-  /** A typed span has its own line, and all operations of a new service are new. */
+  /**
+   * A typed span has its own line, or stopped with an earlier change of roles. All operations of a
+   * new service are new.
+   */
   private static boolean isReportedElsewhere(Shift shift, ChangeScan scan) {
     Operation.Key key = shift.operation.key;
+    if (shift.type == ChangeType.STOPPED && scan.declarations.isTyped(key.name())) {
+      return scan.window.timeOf(shift.stretch.from()) < scan.window.start - Window.MIN_DATA;
+    }
     return shift.type == ChangeType.NEW
         && (scan.declarations.isTyped(key.name())
             || scan.nodes().stream()
@@ -233,14 +242,28 @@ final class OperationChanges {
       // A protocol's rates follow its roles. A job or a consumer has no caller that could explain
       // it.
       case STOPPED ->
-          isTyped
+          isTyped || hasMoved(shift)
               ? Rank.MINOR
               : key.kind() == SpanKind.INTERNAL || key.kind() == SpanKind.CONSUMER
                   ? Rank.CAUSE
                   : Rank.HARM;
-      case FEWER -> isTyped ? Rank.MINOR : Rank.SIGN;
+      case FEWER -> isTyped || hasMoved(shift) ? Rank.MINOR : Rank.SIGN;
       default -> shift.type.rank;
     };
+  }
+
+  /** Whether another member has taken the work over, as a new leader does. */
+  private boolean hasMoved(Shift shift) {
+    Operation.Key key = shift.operation.key;
+    return operations.stream()
+        .filter(it -> it.key.name().equals(key.name()) && it.key.mesh().equals(key.mesh()))
+        .flatMap(it -> it.nodes.entrySet().stream())
+        .filter(it -> it.getKey().isMember && !shift.nodes.contains(it.getKey()))
+        .map(it -> it.getValue().spans)
+        .anyMatch(
+            spans ->
+                shift.stretch.sum(spans) > 0
+                    && new Stretch(0, shift.stretch.from()).sum(spans) < shift.stretch.sum(spans));
   }
 
   private double weightOf(Shift shift, Reason reason) {
@@ -407,7 +430,7 @@ final class OperationChanges {
                 status > 0 ? "HTTP " + status : "",
                 code.isEmpty() ? "" : "RPC status " + code,
                 exception.isEmpty() && status == 0 && code.isEmpty()
-                    ? CodeNames.ofClass(fields.text(StatusCodes.ERROR_TYPE))
+                    ? CodeNames.ofClass(fields.text(StatusCodes.ERROR_TYPE)).replace("_OTHER", "")
                     : "",
                 exception.isEmpty() ? message : exception)
             .filter(each -> !each.isEmpty())

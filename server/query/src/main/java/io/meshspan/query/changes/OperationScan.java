@@ -103,6 +103,7 @@ final class OperationScan {
     long at = spans.startEpochNanos();
     int step = window.indexOf(at);
     node.add(step, at, spans.count());
+    node.hasHeartbeat |= scan.declarations.isStatus(series.name());
     settings.addVersion(node, series.resource(), at);
     if (scan.declarations.isTyped(series.name())) {
       typedSpans.merge(series.name(), spans.count(), Long::sum);

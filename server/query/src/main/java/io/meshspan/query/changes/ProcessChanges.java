@@ -13,6 +13,7 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,11 +23,14 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Finds starts, exits, pauses, and nodes that fell silent. */
 final class ProcessChanges {
   /** Less time in pauses delays few requests noticeably. */
   private static final long MIN_PAUSED = Window.SECOND;
+
+  private static final int MISSED_BEATS = 3;
 
   /** Peers and callers time out after this long. */
   private static final long LONG_PAUSE = 3 * Window.SECOND;
@@ -218,7 +222,20 @@ final class ProcessChanges {
     NodeDirectory nodes = scan.queries.nodes();
     long lag = nodes.lagAt(window.end, nodes.keyOf(nodes.processOf(node.resource), node.nodeId));
     int settled = window.settled - (int) Math.min(window.steps, lag / window.step);
-    Optional<Stretch> gap = Stretch.gap(window, node.spans, SILENCE_FACTOR, settled);
+    // Earlier gaps in a heartbeat were a slow start or a fault, and are no excuse.
+    float[] counts = node.spans.clone();
+    double meanGap = 0;
+    if (node.hasHeartbeat && node.firstAt < window.start) {
+      int first = window.indexOf(node.firstAt);
+      int last = window.indexOf(node.lastBefore(window.first));
+      meanGap =
+          (last + 1.0 - first)
+              / (double) IntStream.rangeClosed(first, last).filter(i -> counts[i] > 0).count();
+      Arrays.fill(counts, first, Math.max(first, last + 1), 1);
+    }
+    double minSteps = MISSED_BEATS * meanGap;
+    Optional<Stretch> gap =
+        Stretch.gap(window, counts, SILENCE_FACTOR, settled).filter(it -> it.length() >= minSteps);
     if (gap.isEmpty()) {
       return;
     }
@@ -227,7 +244,7 @@ final class ProcessChanges {
     long to = until.orElse(window.end - lag);
     if (!node.isAbsentAt(from + (to - from) / 2, 0) || !node.isAbsentAt(from, 2 * window.step)) {
       // A replica that sends only the spans of its requests announces no stop.
-      boolean isQuiet = !node.isMember && !histories.containsKey(node);
+      boolean isQuiet = !node.isMember && !node.hasHeartbeat && !histories.containsKey(node);
       boolean isReplaced =
           isQuiet
               && scan.replicasOf(node).stream()

@@ -84,6 +84,7 @@ final class SettingChanges {
             .sorted()
             .toList();
     node.addresses.addAll(addresses);
+    node.hasHeartbeat = true;
     long started =
         span.startEpochNanos() - Math.max(0, fields.nanos(AttributeNames.RUNTIME_UPTIME));
     TreeMap<Long, List<String>> own = listeners.computeIfAbsent(node, any -> new TreeMap<>());

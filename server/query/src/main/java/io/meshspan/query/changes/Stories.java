@@ -30,6 +30,7 @@ record Stories(Window window) {
         Comparator.comparing((Line it) -> it.fact.rank)
             .reversed()
             .thenComparing(it -> it.fact.type != ChangeType.SETTING)
+            .thenComparing(it -> it.fact.type == ChangeType.STOPPED) // its onset is its last run
             .thenComparingLong(it -> it.at));
     for (int i = 0; i < lines.size(); i++) {
       Line line = nearestFirst.get(i);
@@ -51,8 +52,9 @@ record Stories(Window window) {
     // The time of a planned change is exact, but others are noticed late.
     long earliest = first.at - window.step - (rank == Rank.PLANNED ? 0 : SLACK);
     boolean isInTime = first.at != Fact.STANDING && next.at >= earliest && isDuring(first, next);
-    // A rate that changes, or a weak sign, is rarely the cause of anything else.
-    if (!isInTime || rank.compareTo(Rank.HARM) < 0) {
+    // A rate that changes, or a weak sign, is rarely a cause. Nor is harm that was there before.
+    boolean isOld = first.at < window.start - SLACK && next.at - first.at > SLACK + window.step;
+    if (!isInTime || rank.compareTo(isOld ? Rank.ORIGIN : Rank.HARM) < 0) {
       return false;
     } else if (!first.fact.subject.isEmpty()) {
       return next.words.contains(first.fact.subject);

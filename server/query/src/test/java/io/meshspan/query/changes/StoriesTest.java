@@ -217,4 +217,32 @@ class StoriesTest {
     assertThat(script.lines()).hasSize(2);
     assertThat(summary()).singleElement().asString().startsWith("failing shop: HTTP 500");
   }
+
+  @Test
+  void aSlowStartDoesNotHideALaterSilence() {
+    for (int second = 230; second <= 372; second += second == 232 ? 16 : 1) {
+      script.span(second, member("n1"), "raft.status", "raft.leader.id=n2");
+    }
+
+    assertThat(summary())
+        .containsExactly("silent n1: sent no spans for 28 s, and reported no exit");
+  }
+
+  @Test
+  void aJobThatMovesToAnotherMemberIsFolded() {
+    for (String id : List.of("n1", "n2")) {
+      String node = "%s a mesh.node.id=%<s".formatted(id);
+      every(2, second -> script.span(second, node, "raft.status", ""));
+      every(
+          4,
+          second -> {
+            if (second < 320 == id.equals("n1")) {
+              script.span(second, node, "Rounds.start", "");
+            }
+          });
+    }
+
+    assertThat(script.text()).contains("n1: Rounds.start: 0.25/s → 0/s");
+    assertThat(summary()).isEmpty();
+  }
 }
