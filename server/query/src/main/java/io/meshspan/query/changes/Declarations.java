@@ -38,7 +38,7 @@ final class Declarations {
 
   /** Hashes and random IDs. */
   private static final Pattern OPAQUE =
-      Pattern.compile("(0x|hmac:)?[0-9a-f]{12,}|(0x|hmac:)[0-9a-f]+");
+      Pattern.compile("(\\w+:)?[0-9a-f]{12,}|(0x|hmac:)[0-9a-f]+");
 
   /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
@@ -108,7 +108,11 @@ final class Declarations {
   private static List<Key> keysOf(String owner, JsonNode declared, JsonNode attributes) {
     String prefixes =
         "^(" + Pattern.quote(declared.path("family").asText()) + "|mesh|messaging)\\.";
-    return declared.path("attributes").findValuesAsText("name").stream()
+    // An event lists only the names.
+    return declared
+        .path("attributes")
+        .valueStream()
+        .map(it -> it.path("name").asText(it.asText()))
         .filter(name -> !IGNORED.matcher(name).matches())
         .map(
             name ->

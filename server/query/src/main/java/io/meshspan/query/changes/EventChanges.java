@@ -71,17 +71,26 @@ final class EventChanges {
     window = scan.window;
   }
 
-  /** Warnings have their own sample, since a flood of them would crowd out the rest. */
+  /**
+   * Warnings have their own sample, since a flood of them would crowd out the rest. It also has the
+   * events that are evidence of a fault, which routine events would crowd out.
+   */
   static void report(ChangeScan scan) {
     List<SpanPredicate> others = new ArrayList<>(List.of(logged(ERROR)));
+    List<SpanPredicate> rare = new ArrayList<>(List.of(logged(WARNING)));
     for (String name : scan.declarations.events()) {
-      others.add(new SpanPredicate.OnText(TextField.EVENT_NAME, name));
+      (isEvidence(scan, name) ? rare : others)
+          .add(new SpanPredicate.OnText(TextField.EVENT_NAME, name));
     }
     others.add(
         new SpanPredicate.OnText(TextField.EVENT_NAME, LogSpans.EXCEPTION_EVENT)
             .and(new SpanPredicate.OnStatus(Set.of(Status.Code.UNSET, Status.Code.OK))));
     new EventChanges(scan, false).report(new SpanPredicate.Any(others));
-    new EventChanges(scan, true).report(logged(WARNING));
+    new EventChanges(scan, true).report(new SpanPredicate.Any(rare));
+  }
+
+  private static boolean isEvidence(ChangeScan scan, String event) {
+    return scan.declarations.rankOf(event, any -> null) == Rank.CAUSE;
   }
 
   private static SpanPredicate logged(Pattern severity) {
@@ -157,7 +166,7 @@ final class EventChanges {
   /** Returns "" for an event that is not reported. */
   private String textOf(Event event, SpanFields fields, Span span) {
     String severity = fields.text(LogSpans.SEVERITY);
-    if (WARNING.matcher(severity).matches() != isOfWarnings) {
+    if ((WARNING.matcher(severity).matches() || isEvidence(scan, event.name())) != isOfWarnings) {
       return "";
     } else if (scan.declarations.events().contains(event.name())) {
       return scan.newSpans.contains(span.name())
@@ -206,6 +215,7 @@ final class EventChanges {
                 .example(each.trace(), each.stack())
                 .until(window.until(all.get(all.size() - 1).at(), Window.MIN_DATA))
                 .rank(each.rank())
+                .source(each.name())
                 .weight(Math.log10(count))
                 .logText =
             all.get(0).logText();

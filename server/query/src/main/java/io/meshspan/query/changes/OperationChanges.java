@@ -40,7 +40,11 @@ final class OperationChanges {
 
   private static final int MAX_NAMED = 3;
 
-  /** A protocol's short spans vary by less on a busy host. */
+  /**
+   * On a busy host, a protocol's spans take up to this many seconds, or this many times as long.
+   */
+  private static final double NOTICEABLE = 0.075;
+
   private static final double MUCH_SLOWER = 10;
 
   /** An activity explains a slow operation if it takes this share of the time. */
@@ -133,12 +137,11 @@ final class OperationChanges {
       return List.of(
           shift.type, key.service(), reason.key().isEmpty() ? key.subject() : reason.key());
     }
-    double mean = shift.stretch.sum(shift.series.seconds) / shift.stretch.sum(shift.series.spans);
     return List.of(
         shift.type,
         key.name(),
         reason.key(),
-        shift.type == ChangeType.SLOWER ? Math.getExponent(mean) >> 1 : 0);
+        shift.type == ChangeType.SLOWER ? Math.getExponent(meanOf(shift)) >> 1 : 0);
   }
 
   /** Follows the origin that most examples have. Of a cycle, the first shift is the root. */
@@ -238,7 +241,12 @@ final class OperationChanges {
                     > 0.9 * errors / shift.stretch.sum(shift.series.spans);
         yield isFew || isOld ? Rank.MINOR : shift.outcome == SpanOutcome.FAILURE ? harm : Rank.SIGN;
       }
-      case SLOWER -> slowdownOf(shift) >= MUCH_SLOWER || !isTyped ? harm : Rank.SIGN;
+      case SLOWER ->
+          !isTyped
+              ? harm
+              : meanOf(shift) < NOTICEABLE
+                  ? Rank.MINOR
+                  : slowdownOf(shift) < MUCH_SLOWER ? Rank.SIGN : harm;
       // A protocol's rates follow its roles. A job or a consumer has no caller that could explain
       // it.
       case STOPPED ->
@@ -276,10 +284,13 @@ final class OperationChanges {
         + (shift.operation.key.kind() == SpanKind.CLIENT ? 0 : 0.5);
   }
 
+  /** In seconds. */
+  private static double meanOf(Shift shift) {
+    return shift.stretch.sum(shift.series.seconds) / shift.stretch.sum(shift.series.spans);
+  }
+
   private double slowdownOf(Shift shift) {
-    return shift.stretch.sum(shift.series.seconds)
-        / shift.stretch.sum(shift.series.spans)
-        / Shift.usualSeconds(usualOf(shift), window);
+    return meanOf(shift) / Shift.usualSeconds(usualOf(shift), window);
   }
 
   /** A new node has no baseline of its own. */

@@ -196,11 +196,12 @@ final class Shift {
             .max()
             .orElse(Double.NaN);
     return IntStream.range(window.first, window.steps)
-        .filter(i -> own.slow[i] > 0 && own.seconds[i] >= MIN_SECONDS / 2)
+        .filter(i -> own.slow[i] > 0)
         .filter(
             i -> own.seconds[i] / own.spans[i] > Math.max(LONG_SPAN_SECONDS, SLOW_FACTOR * longest))
         .mapToObj(i -> new Stretch(i, i + 1))
-        .reduce(Stretch::union);
+        .reduce(Stretch::union)
+        .filter(it -> it.sum(own.seconds) >= MIN_SECONDS / 2 || it.sum(own.slow) > 1);
   }
 
   private static Optional<Stretch> rate(float[] counts, double factor, Window window, int settled) {
