@@ -194,7 +194,10 @@ public record ChangeReports(
         List<String> nodes =
             own.isEmpty() ? it.evidence().stream().map(SpanRef::node).toList() : own;
         Optional<Long> until = each.until().stream().boxed().findFirst();
-        facts.add(new Focus.Derived(type, it.mesh(), nodes, it.since(), until, it.sentence()));
+        String subject =
+            own.isEmpty() && DERIVED.containsKey(it.kind()) ? it.subjectTexts().get(0) : "";
+        facts.add(
+            new Focus.Derived(type, it.mesh(), nodes, subject, it.since(), until, it.sentence()));
       }
     }
     return new Focus(words, facts);

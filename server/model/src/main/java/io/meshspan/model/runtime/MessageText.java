@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 
 /** What a process said: a message, its root exception, or both. Absent texts are "". */
 public record MessageText(String text, String exceptionType, String exceptionMessage) {
+  /** Many programs log an exception as a part of the text, to leave out its stack. */
+  private static final Pattern QUOTED_EXCEPTION = Pattern.compile("\\b[A-Z]\\w*(Exception|Error):");
+
   /** A number that differs between events, unlike an error code or a part of a name. */
   private static final Pattern QUANTITY =
       Pattern.compile(
@@ -49,5 +52,9 @@ public record MessageText(String text, String exceptionType, String exceptionMes
 
   private static boolean hasWords(String text) {
     return text.chars().anyMatch(Character::isLetterOrDigit);
+  }
+
+  public boolean hasException() {
+    return !exceptionType.isEmpty() || QUOTED_EXCEPTION.matcher(text).find();
   }
 }

@@ -117,8 +117,10 @@ public record ChangeReport(
           .forEach(
               it ->
                   it.until(each.until())
-                      .rank(each.type() == ChangeType.DIFFERS ? Rank.CAUSE : Rank.SIGN)
-                      .weight(3));
+                          .rank(each.type() == ChangeType.DIFFERS ? Rank.CAUSE : Rank.SIGN)
+                          .weight(3)
+                          .subject =
+                      each.subject());
     }
     List<Line> unordered = new Lines(scan, names).all();
     new Stories(window).group(unordered);

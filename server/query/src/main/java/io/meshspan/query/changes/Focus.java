@@ -14,11 +14,16 @@ import java.util.Set;
 public record Focus(Set<String> words, List<Derived> facts) {
   public static final Focus NONE = new Focus(Set.of(), List.of());
 
-  /** A fact that only the diagnosis derives, such as a violated invariant. */
+  /**
+   * A fact that only the diagnosis derives, such as a violated invariant.
+   *
+   * @param subject such as a consumer group; "" if it is about its nodes
+   */
   public record Derived(
       ChangeType type,
       MeshId mesh,
       List<String> nodes,
+      String subject,
       long since,
       Optional<Long> until,
       String text) {}

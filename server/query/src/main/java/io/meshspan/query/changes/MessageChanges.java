@@ -146,6 +146,10 @@ final class MessageChanges {
     return Math.max(lifeLong, before == 0 ? 0 : Math.max(0.5, (double) before * window.ratio()));
   }
 
+  private static int levelWithException(MessageReport report) {
+    return level(report) + (report.text().hasException() ? 1 : 0);
+  }
+
   private static int level(MessageReport report) {
     return LEVELS.indexOf(report.level());
   }
@@ -173,19 +177,14 @@ final class MessageChanges {
         .example(message.trace, message.stack)
         .source(SpanNames.RUNTIME_MESSAGE)
         .rank(isDeath ? Rank.CAUSE : rankOf(message, count, before))
-        .weight(
-            level(first)
-                + (first.text().exceptionType().isEmpty() ? 0 : 1)
-                + Math.log10((double) count));
+        .weight(levelWithException(first) + Math.log10((double) count));
   }
 
   /** An exception counts as a level more, and so does a new warning that keeps coming. */
   private Rank rankOf(Message message, long count, long before) {
-    int level =
-        level(message.first)
-            + (message.first.text().exceptionType().isEmpty() ? 0 : 1)
-            + (before == 0 && count >= MANY && level(message.first) > 0 ? 1 : 0)
-            - (message.isOnlyAtStart && window.until(message.lastAt, 0).isPresent() ? 1 : 0);
+    int level = levelWithException(message.first);
+    level += before == 0 && count >= MANY && level > 0 ? 1 : 0;
+    level -= message.isOnlyAtStart && window.until(message.lastAt, 0).isPresent() ? 1 : 0;
     return level >= 2 ? Rank.HARM : level == 1 ? Rank.SIGN : Rank.MINOR;
   }
 }

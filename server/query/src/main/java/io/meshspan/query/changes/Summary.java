@@ -56,7 +56,7 @@ record Summary(Window window, Set<String> focus) {
     }
     return score
         + (!fact.subject.isEmpty() && focus.contains(fact.subject) ? 2 : 0)
-        + (focus.contains(fact.source) ? 0.75 : 0)
+        + (focus.contains(fact.source) ? fact.type == ChangeType.NEW ? 2 : 0.75 : 0)
         + (score >= 1 && !Collections.disjoint(focus, line.words) ? 0.5 : 0);
   }
 

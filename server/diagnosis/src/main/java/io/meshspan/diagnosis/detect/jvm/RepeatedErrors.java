@@ -10,7 +10,6 @@ import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
-import io.meshspan.model.runtime.MessageText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,9 +47,6 @@ final class RepeatedErrors {
   private static final Pattern FAILURE =
       Pattern.compile(
           "(?i)\\b(fail|unable|cannot|can't|could ?n.?t|error|exception|unavailable|abort)");
-
-  /** Many programs log an exception as a part of the text, to leave out its stack. */
-  private static final Pattern QUOTED_EXCEPTION = Pattern.compile("\\b[A-Z]\\w*(Exception|Error):");
 
   /** What a bad request or a port scanner makes any server log. */
   private static final Pattern BAD_REQUEST =
@@ -166,7 +162,7 @@ final class RepeatedErrors {
     return !message.isWithinSpan()
         && message.traits().exhausted().isEmpty()
         && (!message.report().level().equals(EnumValues.RUNTIME_MESSAGE_LEVEL_INFO)
-            || hasException(message.report().text()));
+            || message.report().text().hasException());
   }
 
   private static boolean isError(WatchedMessage message) {
@@ -174,14 +170,10 @@ final class RepeatedErrors {
     if (!isComplaint(message) || level.equals(EnumValues.RUNTIME_MESSAGE_LEVEL_INFO)) {
       return false;
     }
-    return hasException(message.report().text())
+    return message.report().text().hasException()
         || message.traits().isSymptom()
         || (level.equals(EnumValues.RUNTIME_MESSAGE_LEVEL_ERROR)
             && FAILURE.matcher(message.report().text().text()).find());
-  }
-
-  static boolean hasException(MessageText text) {
-    return !text.exceptionType().isEmpty() || QUOTED_EXCEPTION.matcher(text.text()).find();
   }
 
   private boolean isHarm(
@@ -209,7 +201,7 @@ final class RepeatedErrors {
     // Traced requests show whether a new version works.
     return !run.isOfStart()
         || (!message.node().showsWork()
-            && hasException(report.text())
+            && report.text().hasException()
             && message.rate() >= MIN_RATE_AFTER_START);
   }
 
@@ -256,7 +248,7 @@ final class RepeatedErrors {
     MessageReport report = message.report();
     // Failed work is logged at the level ERROR, and with its exception.
     double weight =
-        (hasException(report.text()) ? 10 : 1)
+        (report.text().hasException() ? 10 : 1)
             * (report.level().equals(EnumValues.RUNTIME_MESSAGE_LEVEL_ERROR) ? 10 : 1);
     return new HarmFindings.Harm(
         message.clue(reporter, time),

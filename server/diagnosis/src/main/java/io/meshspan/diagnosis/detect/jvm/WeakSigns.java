@@ -166,8 +166,7 @@ final class WeakSigns {
       // warns too, so a mere warning counts only if no measure could show less work.
       return isOnOneNode
           && (stall.isWholePool() || !message.thread().equals(stall.thread()))
-          && (RepeatedErrors.hasException(message.text())
-              || !one.node().writes.isMeasuredAfter(NEVER));
+          && (message.text().hasException() || !one.node().writes.isMeasuredAfter(NEVER));
     }
     return false;
   }
