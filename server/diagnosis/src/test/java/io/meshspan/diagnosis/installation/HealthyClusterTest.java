@@ -49,6 +49,15 @@ final class HealthyClusterTest {
   }
 
   @Test
+  void cronPodsThatLoopAndANightlyExportWakeNobody() {
+    Installation installation = new Installation(0, new ServiceCluster(80));
+
+    installation.runUntil(3 * HOUR);
+
+    assertThat(installation.falseAlerts()).isEmpty();
+  }
+
+  @Test
   void thePlantedFaultIsNamed() {
     ServiceCluster cluster = new ServiceCluster(80);
     Part.Fault fault = cluster.faults().get(0);

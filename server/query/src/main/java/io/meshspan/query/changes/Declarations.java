@@ -43,7 +43,7 @@ final class Declarations {
   /** IDs that no reader can use, and lists that only repeat what other attributes say. */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol|.*\\.(round|cycle\\.number|model\\.version)"
+          "mesh\\.((node|member)\\.id|source\\.address)|messaging\\.message\\.id|raft\\.protocol|.*\\.(round|epoch|cycle\\.number|model\\.version)"
               + "|consumer_group\\.(owners|log\\..*|member\\.id|members\\.hosts|offsets\\.(?!end|committed).*)");
 
   /**

@@ -64,7 +64,6 @@ record LeaderChanges(ChangeScan scan, String group, Declarations.Key key, List<S
     scan.add(ChangeType.STATE, same, first.node(), first.at(), (text + " " + group).strip())
         .until(Optional.of(changes.get(changes.size() - 1).at()).filter(any -> isOver))
         .example(first.trace(), "")
-        .rank(isOver ? Rank.HARM : Rank.CAUSE)
         .source(Fact.LEADER)
         .weight(3 * leaders.size());
     return true;

@@ -59,12 +59,15 @@ final class Lines {
   /** The nodes by their names, hosts and addresses. */
   private final Map<String, Set<Node>> aliases = new HashMap<>();
 
+  private final Map<String, Set<Object>> meshesByName = new HashMap<>();
+
   Lines(ChangeScan scan, Function<Node, String> names) {
     this.scan = scan;
     this.names = names;
     window = scan.window;
     for (Node node : scan.nodes()) {
       String name = node.mesh.local(names.apply(node));
+      meshesByName.computeIfAbsent(name, any -> new HashSet<>()).add(node.mesh);
       Stream.concat(Stream.of(name.substring(name.lastIndexOf(' ') + 1)), node.addresses.stream())
           .flatMap(it -> Stream.of(it, it.replaceFirst(":\\d+$", "")))
           .filter(it -> !it.matches("\\d+|127\\.0\\.0\\.1|0\\.0\\.0\\.0.*"))
@@ -207,7 +210,8 @@ final class Lines {
   /** Takes all nodes of its service that have the fact. Replicas often have random names. */
   private String labelOf(Node node, Set<Node> same) {
     List<Node> replicas = scan.replicasOf(node);
-    String name = names.apply(node);
+    String local = node.mesh.local(names.apply(node));
+    String name = meshesByName.get(local).size() > 1 ? names.apply(node) : local;
     if (node.isMember || replicas.size() == 1) {
       return name;
     }

@@ -49,6 +49,11 @@ record Stories(Window window) {
           && next.at >= first.at - WARM_UP
           && next.at <= first.fact.doneAt + WARM_UP;
     }
+    if (next.fact.rank == Rank.ORIGIN
+        && rank == Rank.PLANNED
+        && first.fact.type != ChangeType.SETTING) {
+      return false; // a restart that changes nothing is no reason for a crash
+    }
     // The time of a planned change is exact, but others are noticed late.
     long earliest = first.at - window.step - (rank == Rank.PLANNED ? 0 : SLACK);
     boolean isInTime = first.at != Fact.STANDING && next.at >= earliest && isDuring(first, next);

@@ -134,6 +134,11 @@ public final class ChangeDetector {
     return history.rate;
   }
 
+  /** The same, or that of the last half hour if it is lower. */
+  public double quietRate() {
+    return history.longRate > 0 ? Math.min(history.rate, history.longRate) : history.rate;
+  }
+
   /** Returns the share of bad requests in the history. */
   public double usualShare() {
     return history.share();

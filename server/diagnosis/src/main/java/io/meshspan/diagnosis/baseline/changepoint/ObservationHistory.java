@@ -9,6 +9,8 @@ final class ObservationHistory {
   private static final int FADES_EVERY_SECONDS = 600;
   private static final int RATE_OVER_SECONDS = 30;
 
+  private static final float LONG_RATE_SECONDS = 1_800;
+
   float observations;
   float weight;
   float badWeight;
@@ -18,6 +20,9 @@ final class ObservationHistory {
 
   /** The same over a few minutes. */
   float meanRate;
+
+  /** The same over half an hour. The start of a batch hardly raises it. */
+  float longRate;
 
   private float earlierRate;
   private float weightOfPeriod;
@@ -35,6 +40,8 @@ final class ObservationHistory {
       earlierRate = rate;
       rate = weightOfPeriod / (second - periodStart);
       meanRate = meanRate == 0 ? rate : (5 * meanRate + rate) / 6;
+      float part = longRate == 0 ? 1 : Math.min(1, (second - periodStart) / LONG_RATE_SECONDS);
+      longRate += part * (rate - longRate);
       weightOfPeriod = 0;
       periodStart = second;
       if (observations > FADES_ABOVE && second - fadedAt > FADES_EVERY_SECONDS) {

@@ -16,6 +16,9 @@ final class SteadyChange {
   /** The share must be this many times the long-term one. */
   private static final int FACTOR = 3;
 
+  /** Each onset of each signal is tested all day, so chance gets many tries. */
+  private static final double THRESHOLD = ChangeDetector.THRESHOLD + 3;
+
   /** A recovery is tested against this part of the change's share. */
   private static final double LEVEL = 0.7;
 
@@ -191,7 +194,7 @@ final class SteadyChange {
             SuddenChange.isMoreTraffic(growth, after.share()),
             growth,
             ChangePoint.Course.STEADY);
-    if (changePoint.evidence() >= ChangeDetector.THRESHOLD
+    if (changePoint.evidence() >= THRESHOLD
         && after.lastBadEnd - first.start() >= floor.lastingAt(after.share())
         && best.evidence(floor, after, sum(slots.size() - MIN_SLOTS, now).share()) > 0) {
       for (int i = 0; i < best.onset(); i++) {

@@ -204,7 +204,7 @@ final class FaultFinder {
   private static boolean isSmallBatch(Signal signal) {
     ChangePoint change = signal.changePoint();
     double expected =
-        signal.detector.usualRate() * (double) (change.lastBad() - change.since()) / SECOND;
+        signal.detector.quietRate() * (double) (change.lastBad() - change.since()) / SECOND;
     BadRequest first = signal.examples().get(0);
     // A trace counts once a second, so the messages of one job hardly raise the count.
     boolean isOneJob =
@@ -214,7 +214,8 @@ final class FaultFinder {
     return expected > 0
         && !BadRequests.areRedeliveries(signal.examples())
         && (isOneJob || (double) change.badObservations() >= SMALL_BATCH * expected)
-        && first.end() - first.value() > change.since() - FIRST_WAIT;
+        && (first.end() - first.value() > change.since() - FIRST_WAIT
+            || signal.examples().get(signal.examples().size() - 1).value() > first.value());
   }
 
   /** A long poll may be recognised only after its first slow requests. */

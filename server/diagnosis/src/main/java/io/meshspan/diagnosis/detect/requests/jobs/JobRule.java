@@ -72,9 +72,6 @@ public final class JobRule implements Rule {
   /** A job that has not been missed is forgotten this long after it was due. */
   private static final long RETENTION = 32 * DAY;
 
-  /** A program that has looped for a shorter time, and sends nothing else, may have finished. */
-  private static final long MIN_HISTORY_OF_WORKER = 30 * MINUTE;
-
   /** A process that has just started gets at most this long for its first run. */
   private static final long MAX_FIRST_RUN = 10 * MINUTE;
 
@@ -333,7 +330,7 @@ public final class JobRule implements Rule {
       return false;
     }
     return job.isProcess
-        || (job.history() >= MIN_HISTORY_OF_WORKER
+        || (job.isOfWorker
             && nodes
                 .expected()
                 .find(job.key.mesh(), job.key.service())

@@ -39,6 +39,9 @@ final class Schedule {
   /** A warm-up, or a wait for a dependency, is regular too, but ends sooner. */
   private static final long MIN_HISTORY = 2 * MINUTE;
 
+  /** A process that has looped for a shorter time, and sends nothing else, may have finished. */
+  private static final long MIN_LOOP_OF_WORKER = 30 * MINUTE;
+
   /** A frequent job is overdue after this many of its longest intervals, or after this time. */
   private static final int OVERDUE = 4;
 
@@ -78,6 +81,9 @@ final class Schedule {
 
   /** Whether each run is a process of its own, as with cron. */
   boolean isProcess = true;
+
+  /** Whether one process has kept running it. The loops of short processes do not add up. */
+  boolean isOfWorker;
 
   private ProcessRun process;
   private long ranAt;
@@ -231,6 +237,7 @@ final class Schedule {
                     <= EXACT * (double) before.interval());
     if (beginsRun && isPunctual && latest.pause() >= MIN_PAUSE) {
       punctual++;
+      isOfWorker |= latest.start() - latest.firstStart() >= MIN_LOOP_OF_WORKER;
       history =
           isOwn && history < MIN_HISTORY
               ? Math.max(history, latest.start() - latest.firstStart())
@@ -331,7 +338,8 @@ final class Schedule {
                     + (isRetired ? 2 : 0)
                     + (isExact ? 8 : 0)
                     + (isProcess ? 16 : 0)
-                    + HAS_WEIGHT)
+                    + HAS_WEIGHT
+                    + (isOfWorker ? 64 : 0))
             .mapToObj(Long::toString)
             .collect(Collectors.joining(" "))
         + " "
@@ -365,6 +373,7 @@ final class Schedule {
     job.isRetired = (flags & (2 | 4)) != 0;
     job.isExact = (flags & 8) != 0;
     job.isProcess = (flags & 16) != 0;
+    job.isOfWorker = (flags & 64) != 0;
     job.weight = (flags & HAS_WEIGHT) == 0 ? 1 : Double.parseDouble(parts[SAVED_NUMBERS]);
     return job;
   }
