@@ -45,7 +45,7 @@ final class Lines {
       Pattern.compile("[ -](?=[a-z]*\\d)[a-z\\d]{5,}(-[a-z\\d]{5})?$");
 
   /** A name, an address, or a number. */
-  private static final Pattern WORD = Pattern.compile("[\\p{L}\\d_]+([.:@-][\\p{L}\\d_]+)*");
+  private static final Pattern WORD = Pattern.compile("[\\p{L}\\d_]++(?:[.:@-][\\p{L}\\d_]++)*+");
 
   private static final Comparator<Fact> BY_ONSET =
       Comparator.comparingLong((Fact it) -> it.at)

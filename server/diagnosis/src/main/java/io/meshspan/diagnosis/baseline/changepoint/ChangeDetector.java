@@ -164,7 +164,8 @@ public final class ChangeDetector {
     return sum;
   }
 
-  public State evaluate(ChangePolicy policy, AlertStage alert, long now) {
+  /** Takes the number of all services that are watched. */
+  public State evaluate(ChangePolicy policy, AlertStage alert, int services, long now) {
     if (policy.countsBursts()
         && sudden.window != null
         && sudden.hasNewObservations
@@ -181,7 +182,7 @@ public final class ChangeDetector {
             : now - sudden.lastObservedAt > IDLE_TIMEOUT && isSuspicious())) {
       steady.end(); // the window follows this alert alone, or the suspicion is stale
     } else if (isDue) {
-      steady.evaluate(policy.floor(), sudden.lastObservedAt);
+      steady.evaluate(policy.floor(), services, sudden.lastObservedAt);
     }
     if (steady.isChanged() && !sudden.isChanged) {
       return followSteady(policy, alert, now);

@@ -16,8 +16,8 @@ final class SteadyChange {
   /** The share must be this many times the long-term one. */
   private static final int FACTOR = 3;
 
-  /** Each onset of each signal is tested all day, so chance gets many tries. */
-  private static final double THRESHOLD = ChangeDetector.THRESHOLD + 3;
+  /** Each service gives chance its tries, so more services than this need more evidence. */
+  private static final double FEW_SERVICES = 10;
 
   /** A recovery is tested against this part of the change's share. */
   private static final double LEVEL = 0.7;
@@ -111,13 +111,13 @@ final class SteadyChange {
   }
 
   /** Tests for a change, or follows the present one. */
-  void evaluate(ChangePolicy.Floor floor, long now) {
+  void evaluate(ChangePolicy.Floor floor, int services, long now) {
     double threshold = threshold(floor, normal);
     while (slots.size() > MAX_SLOTS || (!isChanged && !slots.isEmpty() && isPast(threshold, now))) {
       removeOldest(now);
     }
     if (!isChanged) {
-      findOnset(floor, now);
+      findOnset(floor, services, now);
     } else if (isOngoing() && slots.size() >= MIN_SLOTS) {
       changePoint =
           changePoint.with(
@@ -147,7 +147,7 @@ final class SteadyChange {
     }
   }
 
-  private void findOnset(ChangePolicy.Floor floor, long now) {
+  private void findOnset(ChangePolicy.Floor floor, int services, long now) {
     changePoint = ChangePoint.NONE;
     if (slots.size() < MIN_SLOTS) {
       return;
@@ -194,7 +194,8 @@ final class SteadyChange {
             SuddenChange.isMoreTraffic(growth, after.share()),
             growth,
             ChangePoint.Course.STEADY);
-    if (changePoint.evidence() >= THRESHOLD
+    if (changePoint.evidence()
+            >= ChangeDetector.THRESHOLD + Math.log(Math.max(1, services / FEW_SERVICES))
         && after.lastBadEnd - first.start() >= floor.lastingAt(after.share())
         && best.evidence(floor, after, sum(slots.size() - MIN_SLOTS, now).share()) > 0) {
       for (int i = 0; i < best.onset(); i++) {

@@ -211,11 +211,13 @@ final class FaultFinder {
         change.lastBad() - change.since() < LONGEST_JOB
             && BadRequests.most(
                 signal.examples(), it -> it.span().trace().equals(first.span().trace()));
+    // The first waits of a batch may be usual ones, so that its change begins late.
+    boolean isRising = signal.examples().get(signal.examples().size() - 1).value() > first.value();
     return expected > 0
         && !BadRequests.areRedeliveries(signal.examples())
-        && (isOneJob || (double) change.badObservations() >= SMALL_BATCH * expected)
-        && (first.end() - first.value() > change.since() - FIRST_WAIT
-            || signal.examples().get(signal.examples().size() - 1).value() > first.value());
+        && (isOneJob
+            || (double) change.badObservations() >= (isRising ? BATCH : SMALL_BATCH) * expected)
+        && (isRising || first.end() - first.value() > change.since() - FIRST_WAIT);
   }
 
   /** A long poll may be recognised only after its first slow requests. */

@@ -43,6 +43,7 @@ public final class FaultReporter {
   private static final int MAX_FAULTS = 200;
   private static final int MAX_AFFECTED = 10;
 
+  private final RequestGraph graph;
   private final Signals signals;
   private final SignalCriteria criteria;
   private final Reporter reporter;
@@ -69,6 +70,7 @@ public final class FaultReporter {
       ClusterDirectory clusters,
       RequestObserver observer,
       Reporter reporter) {
+    this.graph = graph;
     this.observer = observer;
     this.signals = signals;
     this.criteria = new SignalCriteria(graph, signals);
@@ -93,6 +95,7 @@ public final class FaultReporter {
             .filter(each -> !each.isHint())
             .flatMap(this::signalsOf)
             .collect(Collectors.toSet()),
+        graph.services().size(),
         now);
     List<Signal> suspicious = signals.suspicious().toList();
     faults = FaultFinder.find(suspicious, faults, reporter::isOpen);

@@ -214,7 +214,7 @@ public final class Signals {
   }
 
   /** Evaluates the detectors, given the signals on which open alerts depend. */
-  public void evaluate(Set<Signal> alerting, long now) {
+  public void evaluate(Set<Signal> alerting, int services, long now) {
     Map<TracedService, Long> lastHarm = new HashMap<>();
     active.stream()
         .filter(each -> each.detector.isChanged() && each.measure != Measure.SKIPPED_CALLS)
@@ -226,7 +226,7 @@ public final class Signals {
       signal.isAlerting = wasChanged && alerting.contains(signal);
       signal.lastBad = wasChanged ? signal.changePoint().lastBad() : signal.lastBad;
       ChangeDetector.State state =
-          signal.detector.evaluate(policyOf(signal, now), alertOf(signal), now);
+          signal.detector.evaluate(policyOf(signal, now), alertOf(signal), services, now);
       if (wasChanged) {
         signal.recoveredAt = signal.detector.isChanged() ? NEVER : now;
       }
