@@ -6,7 +6,6 @@ import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.Pause;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.runtime.ProcessEvent;
-import io.meshspan.query.runtime.ProcessEvent.Type;
 import io.meshspan.query.runtime.ProcessHistory;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.TimeRange;
@@ -101,10 +100,10 @@ final class ProcessChanges {
               ? Optional.of(events.get(isBack ? ++i : i).at())
               : Optional.empty();
       long last = lastBeforeGap(node, each.at());
-      long at = each.type() == Type.START_AFTER_CRASH && last > 0 ? last : each.at();
+      long at = each.type() == ProcessEvent.Type.START_AFTER_CRASH && last > 0 ? last : each.at();
       node.absences.add(
           new TimeRange(at, back.map(it -> it + Launch.STARTING).orElse(Math.max(at, window.end))));
-      if (each.type() == Type.START
+      if (each.type() == ProcessEvent.Type.START
           ? at >= window.start
           : window.isShortlyBefore(back.orElse(at))) {
         all.add(new Downtime(each, at, back));
@@ -133,12 +132,15 @@ final class ProcessChanges {
     ProcessEvent event = alike.get(0).event();
     long at = alike.get(0).at();
     Optional<Long> back = alike.get(alike.size() - 1).back();
-    boolean isCrash = event.type() == Type.FAILURE || event.type() == Type.START_AFTER_CRASH;
+    boolean isCrash =
+        event.type() == ProcessEvent.Type.FAILURE
+            || event.type() == ProcessEvent.Type.START_AFTER_CRASH;
     String sentence = event.sentence().replaceFirst("\\.$", "");
     String text =
-        (event.type() == Type.START_AFTER_CRASH
+        (event.type() == ProcessEvent.Type.START_AFTER_CRASH
                 ? "stopped without shutting down"
-                : event.type() == Type.STOP || (!isCrash && event.detail().startsWith("SIGTERM"))
+                : event.type() == ProcessEvent.Type.STOP
+                        || (!isCrash && event.detail().startsWith("SIGTERM"))
                     ? "shut down gracefully"
                     : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1))
             + Words.frame(event.stack())
@@ -149,7 +151,8 @@ final class ProcessChanges {
                 .filter(it -> it > at)
                 .map(it -> ", and was back after " + Words.duration(it - at))
                 .orElse("");
-    ChangeType type = event.type() == Type.START ? ChangeType.STARTED : ChangeType.EXITED;
+    ChangeType type =
+        event.type() == ProcessEvent.Type.START ? ChangeType.STARTED : ChangeType.EXITED;
     Fact fact =
         scan.add(
                 type,
@@ -165,7 +168,8 @@ final class ProcessChanges {
   }
 
   private static boolean isStart(ProcessEvent event) {
-    return event.type() == Type.START || event.type() == Type.START_AFTER_CRASH;
+    return event.type() == ProcessEvent.Type.START
+        || event.type() == ProcessEvent.Type.START_AFTER_CRASH;
   }
 
   private void reportPauses(Node node, List<ProcessEvent> events) {
