@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the numbers that the program's own wording labels as a duration, a size, a count or a
- * version.
+ * Keeps the numbers that the program's own wording labels as a duration, a size, a count, a
+ * version, a node or a term.
  */
 final class Quantities {
   /** Enough for a year in milliseconds. */
@@ -13,6 +13,8 @@ final class Quantities {
 
   /** Larger numbers without a unit look like accounts and phone numbers. */
   private static final int MAX_COUNT_DIGITS = 8;
+
+  private static final int MAX_NODE_DIGITS = 4;
 
   private static final Pattern NUMBER =
       Pattern.compile(
@@ -37,6 +39,17 @@ final class Quantities {
 
   private static final Pattern RESOURCE =
       Pattern.compile("(?i)\\b(?:connection|memory|bytes|length|size|queue|thread|buffer)");
+
+  /** A shop has terms and brokers too, so these count only in a text about a cluster. */
+  private static final Pattern NODE =
+      labelOf("(?:node|broker|replica|leader|follower|controller|peer|voter|server)(?:[ ._]?id)?");
+
+  private static final Pattern TERM = labelOf("term|epoch|generation");
+
+  private static final Pattern CLUSTER =
+      Pattern.compile(
+          "(?i)\\b(?:leader|follower|replica|elect(?:ed|ion)|vot(?:e|ing)|quorum|raft|epoch|isr"
+              + "|fenc|partition|cluster|heartbeat|connect|disconnect)");
 
   /** A unit after these may be a part of the argument, as in "after {}" with "2 seconds". */
   private static final Pattern BEFORE_MEASURE = labelOf("after|within|took");
@@ -63,6 +76,7 @@ final class Quantities {
   static void keep(Excerpt text, int from) {
     String wording = text.keptOnly();
     boolean isOfResource = RESOURCE.matcher(wording).find();
+    boolean isOfCluster = CLUSTER.matcher(wording).find();
     Matcher found = NUMBER.matcher(text.source).region(from, text.source.length());
     while (found.find()) {
       int start = found.start();
@@ -77,11 +91,17 @@ final class Quantities {
               || (isMeasure && BEFORE_MEASURE.matcher(before).find())
               || (isOfResource && BOUND.matcher(before).find());
       int digits = found.end("number") - found.start("number");
-      if (isLabeled
-          && digits
-              <= (isMeasure || wording.contains("byte") ? MAX_MEASURE_DIGITS : MAX_COUNT_DIGITS)
-          && !text.followsSecretLabel(start)
-          && !text.follows(OF_ID, start)) {
+      boolean isQuantity =
+          isLabeled
+              && digits
+                  <= (isMeasure || wording.contains("byte") ? MAX_MEASURE_DIGITS : MAX_COUNT_DIGITS)
+              && !text.follows(OF_ID, start);
+      boolean isNodeOrTerm =
+          isOfCluster
+              && !isMeasure
+              && ((digits <= MAX_NODE_DIGITS && NODE.matcher(before).find())
+                  || (digits <= MAX_COUNT_DIGITS && TERM.matcher(before).find()));
+      if ((isQuantity || isNodeOrTerm) && !text.followsSecretLabel(start)) {
         text.kept.set(start, found.end());
       }
     }

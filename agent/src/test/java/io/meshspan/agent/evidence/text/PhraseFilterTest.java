@@ -308,17 +308,28 @@ class PhraseFilterTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "sorry, too many clients already | 53300 | 0 | sorry, too many clients already [SQLSTATE 53300 too many connections]",
+        "sorry, too many clients already | 53300 | 0 | sorry, too many clients already [SQLSTATE"
+            + " 53300 too many connections]",
         "Zeile mango fehlt | 23999 | 7 | [SQLSTATE 23999 integrity constraint violation, error 7]",
-        "Unknown column 'the primary index' in list | | 1054 | Unknown column … in list [error 1054]",
+        "Unknown column 'the primary index' in list | | 1054 | Unknown column … in list [error"
+            + " 1054]",
         "Access denied for user administrator | | 1045 | Access denied for user … [error 1045]",
-        "message from server: 'Too many cats' | | 1040 | message from server: 'Too many … [error 1040]",
+        "message from server: 'Too many cats' | | 1040 | message from server: 'Too many … [error"
+            + " 1040]",
         "the quota is exhausted | | 0 | the quota is exhausted",
         "the quota is not mango | | 0 | ''",
         "the master key | | 0 | ''"
       })
   void keepsAServersCodesAndWording(String text, String state, int code, String sent) {
     assertThat(describe(new SQLException(text, state, code)).message()).isEqualTo(sent);
+  }
+
+  @Test
+  void keepsTheNodeAndTheTermOfAMessageAboutACluster() {
+    assertThat(Shop.aboutCluster("1003", "52817").stream().map(this::message))
+        .isEqualTo(Shop.aboutCluster("1003", "52817"));
+    assertThat(Shop.aboutCluster("4711471", "4711471147").stream().map(this::message))
+        .isEqualTo(Shop.aboutCluster("…", "…"));
   }
 
   @Test

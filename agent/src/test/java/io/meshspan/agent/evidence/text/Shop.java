@@ -68,8 +68,16 @@ final class Shop {
         "The frame has " + number + " bytes");
   }
 
+  static List<String> aboutCluster(String node, String term) {
+    return List.of(
+        "Fencing broker " + node + " at epoch " + term,
+        "The replica with nodeId=" + node + " has lost the election in term " + term);
+  }
+
   static List<String> otherNumbers(String number) {
     return List.of(
+        "Nothing matches the search term " + number,
+        "Cannot pay the fee of broker " + number,
         "Cannot charge the cart with total=" + number,
         "The customer " + number + " requests a refund",
         "Cannot debit account " + number,
