@@ -20,7 +20,7 @@ final class AttributeReader {
 
   private final SegmentTables tables;
   // A key has one column per value type. By layout, columnOf is the first of these columns that
-  // occurs, and occurrences counts each of them.
+  // occurs. By column and layout, occurrences counts them.
   private final List<Integer> columns = new ArrayList<>();
   private final int[] columnOf;
   private final int[][] occurrences;
@@ -47,24 +47,17 @@ final class AttributeReader {
     }
     next = new int[columns.size()];
     columnOf = new int[tables.layouts().size()];
-    occurrences = new int[tables.layouts().size()][];
+    occurrences = new int[columns.size()][columnOf.length];
     Arrays.fill(columnOf, NONE);
     for (int layout = 0; layout < columnOf.length; layout++) {
       for (int number : tables.layouts().get(layout)) {
         int column = columns.indexOf(number);
         if (column != NONE) {
-          add(column, layout);
+          columnOf[layout] = columnOf[layout] == NONE ? column : columnOf[layout];
+          occurrences[column][layout]++;
         }
       }
     }
-  }
-
-  private void add(int column, int layout) {
-    if (columnOf[layout] == NONE) {
-      columnOf[layout] = column;
-      occurrences[layout] = new int[columns.size()];
-    }
-    occurrences[layout][column]++;
   }
 
   void setBlock(Block newBlock) {
@@ -99,12 +92,9 @@ final class AttributeReader {
     long[] codesOf = codesOf(columnIndex);
     LongDictionary distinct = new LongDictionary();
     LongList numbers = new LongList();
+    int[] counts = occurrences[columnIndex];
     int index = 0;
     for (int at = 0; at < layouts.length; at++) {
-      int[] counts = occurrences[layouts[at]];
-      if (counts == null) {
-        continue;
-      }
       if (columnOf[layouts[at]] == columnIndex && rows.get(at)) {
         int seen = distinct.of(codesOf.length == 0 ? 0 : codesOf[index]);
         if (seen == numbers.size()) {
@@ -112,7 +102,7 @@ final class AttributeReader {
         }
         into[at] = (int) numbers.get(seen);
       }
-      index += counts[columnIndex];
+      index += counts[layouts[at]];
     }
   }
 
@@ -125,16 +115,20 @@ final class AttributeReader {
 
   /** The value at a row, which must not precede the one of the last call. */
   Optional<AttributeValue> at(int target) {
-    for (; row < target; row++) {
-      int[] counts = occurrences[layouts[row]];
-      if (counts != null) {
-        for (int i = 0; i < next.length; i++) {
-          next[i] += counts[i];
-        }
-      }
-    }
     int column = columnOf[layouts[target]];
-    return column == NONE ? Optional.empty() : value(column, next[column]);
+    if (column == NONE) {
+      return Optional.empty();
+    }
+    for (int i = 0; i < next.length; i++) {
+      int[] counts = occurrences[i];
+      int index = next[i];
+      for (int at = row; at < target; at++) {
+        index += counts[layouts[at]];
+      }
+      next[i] = index;
+    }
+    row = target;
+    return value(column, next[column]);
   }
 
   private Optional<AttributeValue> value(int columnIndex, int index) {

@@ -3,6 +3,7 @@ package io.meshspan.store.segment;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.OnAttribute;
 import io.meshspan.store.SpanPredicate.Place;
+import io.meshspan.store.TextField;
 import io.meshspan.store.ValueBound;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Resource;
@@ -112,6 +113,8 @@ interface CompiledPredicate {
           rows(block.numbers(Section.DURATIONS), nanos -> duration.accepts(Math.max(0, nanos)));
     } else if (test instanceof SpanPredicate.OnText text) {
       return text.text().isEmpty()
+              || (text.field() == TextField.EVENT_NAME
+                  && tables.eventShapes().stream().noneMatch(it -> it.text().equals(text.text())))
           ? new AnyOf(List.of())
           : new TextFieldPredicate(text.field(), text.text(), tables);
     } else if (test instanceof SpanPredicate.OnStart start) {
