@@ -41,7 +41,8 @@ final class StoppedJobsTest {
     assertThat(Scene.seconds(alert.until().orElseThrow())).isBetween(295.0, 305.0);
     assertThat(alert.report().sentence())
         .matches(
-            "`Shipments.dispatch` on store has not completed for .*; its longest interval was 2.0 s.");
+            "`Shipments.dispatch` on store has not completed for .*; its longest interval was 2.0"
+                + " s.");
   }
 
   @ParameterizedTest
@@ -196,6 +197,20 @@ final class StoppedJobsTest {
     runs("worker", 20, 0, until);
 
     assertThat(backend().runUntil(until + 300).states()).hasSize(isHarm ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "300, false"})
+  void theLoopsOfShortProcessesAreAWorkerOnlyWithoutGaps(int gap, boolean isHarm) {
+    for (int i = 0; i < 5; i++) {
+      int start = i * (620 + gap);
+      for (int at = start; at < start + 620; at += 20) {
+        jvms.scene.span("worker p" + i, "Outbox.poll", at).add();
+      }
+    }
+    jvms.run("store-1", 0, 6_000);
+
+    assertThat(backend().runUntil(5 * (620 + gap) + 400).states()).hasSize(isHarm ? 1 : 0);
   }
 
   @Test

@@ -19,7 +19,19 @@ final class HealthyWeekTest {
   @Tag("soak")
   void aWeekOfALargeInstallationFiresAlertsOnlyForItsFaults(@TempDir Path data) {
     TextbookComparison comparison = new TextbookComparison(7);
-    Installation installation = new Installation(0, LargeInstallation.partsOfWeek(comparison));
+    runWeek(comparison, 14, data, LargeInstallation.partsOfWeek(comparison));
+  }
+
+  @Test
+  @Tag("soak")
+  void applicationsAloneFireAlertsOnlyForTheirFaultsInAWeek(@TempDir Path data) {
+    TextbookComparison comparison = new TextbookComparison(7);
+    runWeek(comparison, 5, data, new ServiceCluster(80), new JvmServices(), comparison);
+  }
+
+  private static void runWeek(
+      TextbookComparison comparison, int otherFaults, Path data, Part... parts) {
+    Installation installation = new Installation(0, parts);
     long[] heap = new long[8];
 
     for (int day = 1; day <= 7; day++) {
@@ -53,7 +65,7 @@ final class HealthyWeekTest {
           softly.assertThat(installation.falseAlerts()).isEmpty();
           softly
               .assertThat(others)
-              .hasSize(14)
+              .hasSize(otherFaults)
               .allMatch(it -> installation.delayOf(it).isPresent());
           comparison.assertNoFaultIsFoundLater(installation, softly);
           softly

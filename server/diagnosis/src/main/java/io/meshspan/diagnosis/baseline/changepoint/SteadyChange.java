@@ -195,7 +195,7 @@ final class SteadyChange {
             growth,
             ChangePoint.Course.STEADY);
     if (changePoint.evidence()
-            >= ChangeDetector.THRESHOLD + Math.log(Math.max(1, services / FEW_SERVICES))
+            >= ChangeDetector.THRESHOLD + 2 * Math.log(Math.max(1, services / FEW_SERVICES))
         && after.lastBadEnd - first.start() >= floor.lastingAt(after.share())
         && best.evidence(floor, after, sum(slots.size() - MIN_SLOTS, now).share()) > 0) {
       for (int i = 0; i < best.onset(); i++) {

@@ -82,8 +82,10 @@ final class Schedule {
   /** Whether each run is a process of its own, as with cron. */
   boolean isProcess = true;
 
-  /** Whether one process has kept running it. The loops of short processes do not add up. */
+  /** Whether it has kept running. The loops of short processes add up only without a gap. */
   boolean isOfWorker;
+
+  private long loopStart = Long.MAX_VALUE;
 
   private ProcessRun process;
   private long ranAt;
@@ -165,6 +167,8 @@ final class Schedule {
     followsOther |= isProcess && latest != null && start - latest.start() > MINUTE / 2;
     Run before = isOwn ? own : followsOther ? latest : null;
     Run pace = latest == null ? new Run(null, 0, 0, 0, 0, 0) : latest;
+    boolean followsGap = start - pace.end() > Math.max(MINUTE, OVERDUE * pace.interval());
+    loopStart = followsGap || isProcess ? start : Math.min(loopStart, start);
     latest =
         new Run(
             node.process(),
@@ -237,7 +241,7 @@ final class Schedule {
                     <= EXACT * (double) before.interval());
     if (beginsRun && isPunctual && latest.pause() >= MIN_PAUSE) {
       punctual++;
-      isOfWorker |= latest.start() - latest.firstStart() >= MIN_LOOP_OF_WORKER;
+      isOfWorker |= latest.start() - Math.min(loopStart, latest.firstStart()) >= MIN_LOOP_OF_WORKER;
       history =
           isOwn && history < MIN_HISTORY
               ? Math.max(history, latest.start() - latest.firstStart())
