@@ -89,7 +89,7 @@ public record ChangeReports(
             .reduce(since - Math.max(0, lead), Math::max);
     long foundAt = Math.max(since, incident.root().foundAt());
     long end = Math.min(incident.until().orElse(now) + TAIL, foundAt + MAX_LENGTH);
-    ChangeReport report = report(start, end, mesh, service, earlier, Stream.of(incident));
+    ChangeReport report = report(start, start, end, mesh, service, earlier, Stream.of(incident));
     return new Changes(report, Optional.of(describer.describe(incident)));
   }
 
@@ -109,6 +109,7 @@ public record ChangeReports(
     List<TimeRange> earlier = incidentsBefore(start, mesh, 0);
     ChangeReport report =
         report(
+            range.startEpochNanos(),
             start,
             range.endEpochNanos(),
             mesh,
@@ -156,6 +157,7 @@ public record ChangeReports(
   }
 
   private ChangeReport report(
+      long since,
       long start,
       long end,
       Optional<MeshId> mesh,
@@ -170,10 +172,10 @@ public record ChangeReports(
         range,
         service,
         earlier,
-        focusOf(incidents, range));
+        focusOf(incidents, range, since));
   }
 
-  private Focus focusOf(Stream<Incident> incidents, TimeRange range) {
+  private Focus focusOf(Stream<Incident> incidents, TimeRange range, long since) {
     Set<String> words = new HashSet<>();
     for (FindingReport each : incidents.map(it -> it.root().report()).toList()) {
       words.addAll(each.subjectTexts());
@@ -200,7 +202,7 @@ public record ChangeReports(
             new Focus.Derived(type, it.mesh(), nodes, subject, it.since(), until, it.sentence()));
       }
     }
-    return new Focus(words, facts);
+    return new Focus(words, facts, since);
   }
 
   private void requireStored(MeshId mesh) {

@@ -94,7 +94,8 @@ public record ChangeReport(
       Optional<String> service,
       List<TimeRange> incidents,
       Focus focus) {
-    Window window = new Window(range, queries.earliestStart().orElse(Long.MAX_VALUE), incidents);
+    Window window =
+        new Window(range, focus.since(), queries.earliestStart().orElse(Long.MAX_VALUE), incidents);
     ChangeScan scan = new ChangeScan(queries, service, window);
     SettingChanges settings = new SettingChanges(scan);
     OperationScan operations = new OperationScan(scan, settings);

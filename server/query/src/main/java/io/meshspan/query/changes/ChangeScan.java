@@ -92,7 +92,9 @@ final class ChangeScan {
     this.window = window;
     declarations = queries.shared(Declarations.class, () -> new Declarations(queries.classifier()));
     deadline = new Deadline(queries.scanTime());
-    if (window.start - window.from < Window.MIN_DATA) {
+    if (window.start == window.end) {
+      notes.add("The time range is empty, or has not begun.");
+    } else if (window.start - window.from < Window.MIN_DATA) {
       notes.add("Few earlier spans are stored, so what is listed as new may be normal.");
     }
   }

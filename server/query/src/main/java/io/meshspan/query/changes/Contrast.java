@@ -50,7 +50,9 @@ final class Contrast {
   private Contrast() {}
 
   /** For example {@code tenant.id=acme, child spans=40 (before: 2)}; "" if nothing differs. */
-  static String of(List<Example> shifted, List<Example> usual) {
+  static String of(Examples.Choice choice, List<Declarations.Key> declared) {
+    List<Example> shifted = choice.shifted;
+    List<Example> usual = choice.usual;
     if (shifted.isEmpty() || usual.size() < MIN_EXAMPLES) {
       return "";
     }
@@ -67,10 +69,18 @@ final class Contrast {
                   && !(key.equals(CHILDREN) && median(values) <= FACTOR)) {
                 difference(values, before.getOrDefault(key, List.of()), usual.size())
                     .map(it -> PERSONAL.matcher(key).matches() ? "…" : it)
-                    .ifPresent(it -> differences.add(CodeNames.line(key, 60) + "=" + it));
+                    .ifPresent(it -> differences.add(labelOf(key, declared) + it));
               }
             });
     return Words.list(differences, MAX_DIFFERENCES, ", ");
+  }
+
+  private static String labelOf(String key, List<Declarations.Key> declared) {
+    return declared.stream()
+        .filter(it -> it.name().equals(key))
+        .findFirst()
+        .map(it -> it.label() + " ")
+        .orElse(CodeNames.line(key, 60) + "=");
   }
 
   private static Map<String, List<AttributeValue>> valuesOf(List<Example> examples) {

@@ -195,7 +195,7 @@ final class Declarations {
       AttributeValue value = key.isSubject() ? fields.get(key.name()) : null;
       if (value != null && !value.text().isEmpty()) {
         subject.add(
-            key.label().replaceFirst(".* ", "")
+            key.label().substring(key.label().lastIndexOf(' ') + 1)
                 + " "
                 + UUID.matcher(value.text()).replaceAll("$1"));
       }

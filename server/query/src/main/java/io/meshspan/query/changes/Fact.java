@@ -1,6 +1,7 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.query.changes.Change.Chart;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.TraceId;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,11 @@ final class Fact {
   /** Empty if it lasts. */
   Optional<Long> until = Optional.empty();
 
-  /** When a planned change was complete, although its result lasts. */
-  long doneAt;
+  /** The times in which a planned change took place, although its result may last. */
+  List<TimeRange> steps;
+
+  /** Whether many requests failed for long, which no restart excuses. */
+  boolean isOutage;
 
   /** The name of its span, if it has one. */
   String source = "";
@@ -57,7 +61,7 @@ final class Fact {
     this.at = at;
     this.text = text;
     rank = type.rank;
-    doneAt = at;
+    steps = List.of(new TimeRange(at, at));
   }
 
   /** Whether a report keeps it at any limit. */
@@ -65,6 +69,13 @@ final class Fact {
     return rank.compareTo(Rank.ORIGIN) >= 0
         || source.equals(LEADER)
         || (rank == Rank.CAUSE && (type == ChangeType.STOPPED || type == ChangeType.SILENT));
+  }
+
+  /** Whether a time is from {@code before} a step to {@code after} it. */
+  boolean isNear(long time, long before, long after) {
+    return steps.stream()
+        .anyMatch(
+            it -> time >= it.startEpochNanos() - before && time - after <= it.endEpochNanos());
   }
 
   Fact source(String name) {

@@ -22,7 +22,7 @@ record LeaderChanges(ChangeScan scan, String group, Declarations.Key key, List<S
     }
     int early =
         IntStream.of(led).filter(i -> !scan.window.isShortlyBefore(at(i))).max().orElse(led[0]);
-    int late = IntStream.of(led).filter(i -> at(i) < scan.window.start).max().orElse(led[0]);
+    int late = IntStream.of(led).filter(i -> at(i) < scan.window.eventsFrom).max().orElse(led[0]);
     report(early, late);
     return report(late, samples.size() - 1);
   }
@@ -60,7 +60,8 @@ record LeaderChanges(ChangeScan scan, String group, Declarations.Key key, List<S
                 + (gap.isEmpty() ? "" : ", after " + gap + " without one");
     boolean isOver = !leader(to).isEmpty();
     Sample first = changes.get(0);
-    Object same = List.of(group, leaders.size() == 1, leader(to), term, at(to) < scan.window.start);
+    Object same =
+        List.of(group, leaders.size() == 1, leader(to), term, at(to) < scan.window.eventsFrom);
     scan.add(ChangeType.STATE, same, first.node(), first.at(), (text + " " + group).strip())
         .until(Optional.of(changes.get(changes.size() - 1).at()).filter(any -> isOver))
         .example(first.trace(), "")

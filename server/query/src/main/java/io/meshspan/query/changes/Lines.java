@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,15 +60,16 @@ final class Lines {
   /** The nodes by their names, hosts and addresses. */
   private final Map<String, Set<Node>> aliases = new HashMap<>();
 
-  private final Map<String, Set<Object>> meshesByName = new HashMap<>();
+  private final boolean isOfOneMesh;
 
   Lines(ChangeScan scan, Function<Node, String> names) {
     this.scan = scan;
     this.names = names;
     window = scan.window;
+    isOfOneMesh = scan.nodes().stream().map(it -> it.mesh).distinct().count() == 1;
     for (Node node : scan.nodes()) {
       String name = node.mesh.local(names.apply(node));
-      meshesByName.computeIfAbsent(name, any -> new HashSet<>()).add(node.mesh);
+
       Stream.concat(Stream.of(name.substring(name.lastIndexOf(' ') + 1)), node.addresses.stream())
           .flatMap(it -> Stream.of(it, it.replaceFirst(":\\d+$", "")))
           .filter(it -> !it.matches("\\d+|127\\.0\\.0\\.1|0\\.0\\.0\\.0.*"))
@@ -88,7 +90,8 @@ final class Lines {
             .sorted(BY_ONSET.thenComparing(it -> names.apply(it.node)));
     List<List<List<Fact>>> bundles = new ArrayList<>();
     Map<List<Object>, List<List<Fact>>> open = new HashMap<>();
-    for (List<Fact> same : ChangeScan.grouped(sorted, it -> List.of(it.type, it.key)).values()) {
+    for (List<Fact> same :
+        ChangeScan.grouped(sorted, it -> List.of(it.type, it.key, it.node.mesh)).values()) {
       Fact first = same.get(0);
       boolean isTraffic = first.type == ChangeType.MORE;
       List<Object> key =
@@ -132,7 +135,7 @@ final class Lines {
     List<Fact> all = bundle.stream().flatMap(List::stream).sorted(BY_ONSET).toList();
     long at = all.get(0).at;
     long end = all.stream().mapToLong(it -> it.until.orElse(Long.MAX_VALUE)).max().orElseThrow();
-    shown.doneAt = all.stream().mapToLong(it -> it.doneAt).max().orElseThrow();
+    shown.steps = all.stream().flatMap(it -> it.steps.stream()).toList();
     shown.rank = Collections.max(all.stream().map(it -> it.rank).toList());
     Set<Node> nodes = nodesOf(all.stream());
     String text = Words.list(heaviest.stream().map(it -> it.text).toList(), MAX_ITEMS, "; ");
@@ -210,17 +213,19 @@ final class Lines {
   /** Takes all nodes of its service that have the fact. Replicas often have random names. */
   private String labelOf(Node node, Set<Node> same) {
     List<Node> replicas = scan.replicasOf(node);
-    String local = node.mesh.local(names.apply(node));
-    String name = meshesByName.get(local).size() > 1 ? names.apply(node) : local;
+    UnaryOperator<String> qualified = it -> isOfOneMesh ? it : node.mesh.qualify(it);
+    String name = qualified.apply(node.mesh.local(names.apply(node)));
     if (node.isMember || replicas.size() == 1) {
       return name;
     }
     String age = ageOf(node, replicas);
-    if (same.size() == 1 || (same.size() <= MAX_NODES && !RANDOM_NAME.matcher(name).find())) {
+    if (same.size() == 1
+        || (same.size() <= MAX_NODES && !RANDOM_NAME.matcher(node.mesh.local(name)).find())) {
       return name + (age.isEmpty() ? "" : " (" + age.strip() + ")");
     }
     boolean isAlike = same.stream().allMatch(it -> ageOf(it, replicas).equals(age));
-    return "%s (%d %sinstances)".formatted(node.service(), same.size(), isAlike ? age : "");
+    return "%s (%d %sinstances)"
+        .formatted(qualified.apply(node.service()), same.size(), isAlike ? age : "");
   }
 
   /** "new " if it has joined replicas that ran before, "old " if such a one has outlived it. */

@@ -179,13 +179,21 @@ final class OperationChanges {
             || (shift.type == ChangeType.FAILING
                 && shift.stretch.from() == window.first
                 && 4 * window.before(shift.errors()) > window.before(shift.series.spans));
-    return isStanding ? Fact.STANDING : shift.isDrop() ? Math.max(own, begin - window.step) : own;
+    int earlier = shift.firstStep(window);
+    return isStanding
+        ? Fact.STANDING
+        : shift.isDrop()
+            ? Math.max(own, begin - window.step)
+            : earlier < shift.stretch.from() ? window.timeOf(earlier) : own;
   }
 
   private void report(List<Shift> same, Reason reason, List<Shift> followers) {
     Shift shift = same.get(0);
     Choice choice = choices.get(shift);
-    String contrast = shift.isDrop() ? "" : Contrast.of(choice.shifted, choice.usual);
+    String contrast =
+        shift.isDrop()
+            ? ""
+            : Contrast.of(choice, scan.declarations.keysOf(shift.operation.key.name()));
     String relation = shift.isDegradation() ? ". Also in its callers: " : ", with its child spans ";
     String text =
         (reason.error().isEmpty() ? "" : reason.error() + ": ")
@@ -212,6 +220,7 @@ final class OperationChanges {
                   .source(shift.operation.key.name())
                   .weight(weightOf(shift, reason) + Math.log1p(followers.size()));
           fact.callers = callers;
+          fact.isOutage = isOutage(each);
           fact.callees = calleeOf(shift).map(scan::replicasOf).orElse(List.of());
           reason
               .example()
@@ -220,6 +229,14 @@ final class OperationChanges {
         }
       }
     }
+  }
+
+  /** A protocol's spans fail for as long as a peer is down, so they do not count. */
+  private boolean isOutage(Shift shift) {
+    return shift.outcome == SpanOutcome.FAILURE
+        && !scan.declarations.isTyped(shift.operation.key.name())
+        && shift.stretch.length() * window.step > Stories.SLACK + window.step
+        && 10 * shift.stretch.sum(shift.errors()) >= shift.stretch.sum(shift.series.spans);
   }
 
   private Rank rankOf(Shift shift, long onset) {
@@ -234,7 +251,8 @@ final class OperationChanges {
       case FAILING -> {
         double errors = shift.stretch.sum(shift.errors());
         boolean isFew =
-            errors < Shift.MIN_NEW_SPANS && 10 * errors < shift.stretch.sum(shift.series.spans);
+            errors < Shift.MIN_NEW_SPANS
+                && 10 * errors < new Stretch(window.first, window.steps).sum(shift.series.spans);
         boolean isOld =
             onset == Fact.STANDING
                 && Shift.errorShare(shift.series, shift.outcome, window)
@@ -260,18 +278,25 @@ final class OperationChanges {
     };
   }
 
-  /** Whether another member has taken the work over, as a new leader does. */
+  /**
+   * Whether another member has taken the work over, as a new leader does, or other replicas still
+   * get such requests.
+   */
   private boolean hasMoved(Shift shift) {
     Operation.Key key = shift.operation.key;
+    boolean isRequest = key.kind() == SpanKind.SERVER || key.kind() == SpanKind.CLIENT;
+    Stretch before = new Stretch(0, shift.stretch.from());
     return operations.stream()
         .filter(it -> it.key.name().equals(key.name()) && it.key.mesh().equals(key.mesh()))
         .flatMap(it -> it.nodes.entrySet().stream())
-        .filter(it -> it.getKey().isMember && !shift.nodes.contains(it.getKey()))
-        .map(it -> it.getValue().spans)
+        .filter(it -> !shift.nodes.contains(it.getKey()))
         .anyMatch(
-            spans ->
-                shift.stretch.sum(spans) > 0
-                    && new Stretch(0, shift.stretch.from()).sum(spans) < shift.stretch.sum(spans));
+            it -> {
+              double now = shift.stretch.sum(it.getValue().spans);
+              return it.getKey().isMember
+                  ? before.sum(it.getValue().spans) < now
+                  : isRequest && now > 0 && shift.operation.nodes.containsValue(it.getValue());
+            });
   }
 
   private double weightOf(Shift shift, Reason reason) {
@@ -361,9 +386,9 @@ final class OperationChanges {
     return switch (shift.type) {
       case FAILING ->
           (shift.outcome == SpanOutcome.FAILURE ? " failed " : " was rejected ")
-              + Amounts.number(shift.stretch.sum(shift.errors()))
-              + ofAll
-              + " times"
+              + (spans == 1
+                  ? "once"
+                  : Amounts.number(shift.stretch.sum(shift.errors())) + ofAll + " times")
               + (window.before(usual.errors(shift.outcome)) == 0
                   ? ""
                   : " (before: "

@@ -4,7 +4,6 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.query.analysis.Pause;
-import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.runtime.ProcessEvent;
 import io.meshspan.query.runtime.ProcessHistory;
 import io.meshspan.store.SpanCursor;
@@ -12,7 +11,6 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,23 +20,17 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
-/** Finds starts, exits, pauses, and nodes that fell silent. */
+/** Finds starts, exits and pauses. */
 final class ProcessChanges {
   /** Less time in pauses delays few requests noticeably. */
   private static final long MIN_PAUSED = Window.SECOND;
-
-  private static final int MISSED_BEATS = 3;
 
   /** Peers and callers time out after this long. */
   private static final long LONG_PAUSE = 3 * Window.SECOND;
 
   /** Pauses are a change if they take this many times their share of the baseline. */
   private static final int PAUSE_FACTOR = 3;
-
-  /** A node is silent after this many of its longest gaps in the baseline. */
-  private static final int SILENCE_FACTOR = 2;
 
   private static final int MAX_PAUSES = 100_000;
 
@@ -79,7 +71,7 @@ final class ProcessChanges {
       reportEvents(node, events);
       reportPauses(node, events);
       if (!pending.contains(node)) {
-        reportSilence(node);
+        Silences.report(scan, node, histories.containsKey(node));
       }
       if (events.isEmpty() && node.firstAt > window.start + Launch.STARTING) {
         scan.add(ChangeType.STARTED, node.service(), node, node.firstAt, "sent its first spans")
@@ -114,7 +106,7 @@ final class ProcessChanges {
             it ->
                 it.event().title()
                     + Words.masked(it.event().detail())
-                    + (it.back().orElse(window.end) < window.start))
+                    + (it.back().orElse(window.end) < window.eventsFrom))
         .forEach((key, alike) -> report(node, key, alike));
   }
 
@@ -129,28 +121,38 @@ final class ProcessChanges {
   }
 
   private void report(Node node, String key, List<Downtime> alike) {
-    ProcessEvent event = alike.get(0).event();
+    ProcessEvent event = alike.get(alike.size() - 1).event();
     long at = alike.get(0).at();
     Optional<Long> back = alike.get(alike.size() - 1).back();
+    List<TimeRange> steps =
+        alike.stream()
+            .map(it -> new TimeRange(it.at(), Math.max(it.at(), it.back().orElse(0L))))
+            .toList();
+    long longest =
+        steps.stream()
+            .mapToLong(it -> it.endEpochNanos() - it.startEpochNanos())
+            .max()
+            .orElseThrow();
     boolean isCrash =
         event.type() == ProcessEvent.Type.FAILURE
             || event.type() == ProcessEvent.Type.START_AFTER_CRASH;
     String sentence = event.sentence().replaceFirst("\\.$", "");
     String text =
-        (event.type() == ProcessEvent.Type.START_AFTER_CRASH
-                ? "stopped without shutting down"
-                : event.type() == ProcessEvent.Type.STOP
-                        || (!isCrash && event.detail().startsWith("SIGTERM"))
-                    ? "shut down gracefully"
-                    : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1))
-            + Words.frame(event.stack())
-            + (alike.size() > 1 ? ", " + Words.times(alike.size()) : "")
-            + alike
-                .get(0)
-                .back()
-                .filter(it -> it > at)
-                .map(it -> ", and was back after " + Words.duration(it - at))
-                .orElse("");
+        switch (event.type()) {
+          case START -> "a new process";
+          case START_AFTER_CRASH -> "stopped without shutting down";
+          default ->
+              !isCrash && event.detail().startsWith("SIGTERM")
+                  ? "shut down gracefully"
+                  : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
+        };
+    text += Words.frame(event.stack()) + (alike.size() > 1 ? ", " + Words.times(alike.size()) : "");
+    if (back.isEmpty()) {
+      text += node.isMember || alike.size() > 1 ? ", and is still down" : "";
+    } else if (longest > 0) {
+      text +=
+          ", and was back after " + (alike.size() > 1 ? "up to " : "") + Words.duration(longest);
+    }
     ChangeType type =
         event.type() == ProcessEvent.Type.START ? ChangeType.STARTED : ChangeType.EXITED;
     Fact fact =
@@ -164,7 +166,7 @@ final class ProcessChanges {
             .example(event.trace(), event.stack())
             .rank(isCrash ? Rank.ORIGIN : Rank.PLANNED)
             .weight(back.isPresent() ? alike.size() - 1 : 1);
-    fact.doneAt = back.orElse(at);
+    fact.steps = steps;
   }
 
   private static boolean isStart(ProcessEvent event) {
@@ -220,51 +222,5 @@ final class ProcessChanges {
 
   private static long length(ProcessEvent pause) {
     return pause.durationNanos().orElseThrow();
-  }
-
-  private void reportSilence(Node node) {
-    NodeDirectory nodes = scan.queries.nodes();
-    long lag = nodes.lagAt(window.end, nodes.keyOf(nodes.processOf(node.resource), node.nodeId));
-    int settled = window.settled - (int) Math.min(window.steps, lag / window.step);
-    // Earlier gaps in a heartbeat were a slow start or a fault, and are no excuse.
-    float[] counts = node.spans.clone();
-    double meanGap = 0;
-    if (node.hasHeartbeat && node.firstAt < window.start) {
-      int first = window.indexOf(node.firstAt);
-      int last = window.indexOf(node.lastBefore(window.first));
-      meanGap =
-          (last + 1.0 - first)
-              / (double) IntStream.rangeClosed(first, last).filter(i -> counts[i] > 0).count();
-      Arrays.fill(counts, first, Math.max(first, last + 1), 1);
-    }
-    double minSteps = MISSED_BEATS * meanGap;
-    Optional<Stretch> gap =
-        Stretch.gap(window, counts, SILENCE_FACTOR, settled).filter(it -> it.length() >= minSteps);
-    if (gap.isEmpty()) {
-      return;
-    }
-    long from = node.lastBefore(gap.get().from());
-    Optional<Long> until = gap.get().until(window).filter(any -> gap.get().to() < settled);
-    long to = until.orElse(window.end - lag);
-    if (!node.isAbsentAt(from + (to - from) / 2, 0) || !node.isAbsentAt(from, 2 * window.step)) {
-      // A replica that sends only the spans of its requests announces no stop.
-      boolean isQuiet = !node.isMember && !node.hasHeartbeat && !histories.containsKey(node);
-      boolean isReplaced =
-          isQuiet
-              && scan.replicasOf(node).stream()
-                  .anyMatch(it -> it != node && it.lastAt() > (from + to) / 2 && it.firstAt < to);
-      String text =
-          "sent no spans for "
-              + Words.duration(to - from)
-              + (isReplaced
-                  ? ", while other instances did"
-                  : isQuiet ? "" : ", and reported no exit");
-      Object same = List.of(node.isMember ? "" : node.service(), isReplaced, until.isPresent());
-      scan.add(ChangeType.SILENT, same, node, from, text)
-          .until(until)
-          .rank(isReplaced ? Rank.MINOR : isQuiet ? Rank.CAUSE : Rank.ORIGIN)
-          .weight(1);
-      node.absences.add(new TimeRange(from, to));
-    }
   }
 }

@@ -87,6 +87,7 @@ final class ResourceChanges {
     String same = "process use " + key.resource();
     if (onset.isPresent()) {
       scan.add(ChangeType.RESOURCE, same, key.node(), onset.get().at(), text)
+          .rank(10 * peak.use().used() < peak.use().limit() ? Rank.MINOR : Rank.SIGN)
           .chart(
               () -> {
                 float[] values = window.readings();

@@ -4,6 +4,7 @@ import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.runtime.Launch;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +144,16 @@ final class Shift {
               .filter(it -> window.before(all.spans) == 0 && own.equals(all))
               .filter(
                   it -> it.sum(own.spans) >= MIN_NEW_SPANS || it.sum(own.seconds) >= MIN_SECONDS);
-      case STOPPED -> Stretch.gap(window, own.spans, GAP_FACTOR, settled);
+      case STOPPED ->
+          Stretch.gaps(window, own.spans, GAP_FACTOR, settled)
+              .filter(
+                  it ->
+                      window.isShortlyBefore(
+                          window.timeOf(
+                              it.from() + Math.max(1, Stretch.periodOf(own.spans, window)))))
+              .max(
+                  Comparator.comparing((Stretch it) -> it.to() == settled)
+                      .thenComparing(Stretch::length));
       default ->
           rate(
               own.spans,
@@ -305,6 +315,17 @@ final class Shift {
   /** In spans per second. */
   static double usualRate(Operation.Series series, Window window) {
     return Arrays.stream(sinceFirst(series.spans, window)).average().orElse(0) / window.seconds(1);
+  }
+
+  /** The step of its onset. A degradation with which the range begins may have begun earlier. */
+  int firstStep(Window window) {
+    float[] bad = type == ChangeType.FAILING ? errors() : series.seconds;
+    double level = stretch.sum(bad) / stretch.sum(series.spans) / 2;
+    int first = stretch.from();
+    for (int i = first - 1; isDegradation() && i >= 0 && bad[i] >= level * series.spans[i]; i--) {
+      first = series.spans[i] > 0 && i < window.first ? i : first;
+    }
+    return first;
   }
 
   /** For each step, the errors that this shift is about. */

@@ -102,7 +102,7 @@ final class StateChanges {
                   && now.get(0).at() - window.start < window.step;
 
           if (now.size() >= minCount
-              && before <= (isStatus ? 0 : MAX_RARE)
+              && before <= (isStatus || minCount > 1 ? 0 : MAX_RARE)
               && !goesOn
               && now.size() > NEW_FACTOR * before * window.ratio()) {
             reportNew(subject, variant, now, before);
@@ -241,6 +241,10 @@ final class StateChanges {
         });
   }
 
+  private boolean isUsual(Subject subject, Sample sample) {
+    return scan.declarations.rankOf(subject.name(), sample.fields()) == Rank.MINOR;
+  }
+
   private void reportShifts(Subject subject, Map<Node, List<Sample>> byNode) {
     boolean isStatus = scan.declarations.isStatus(subject.name());
     boolean isGroup = subject.name().equals(SpanNames.CONSUMER_GROUP_STATUS);
@@ -286,10 +290,15 @@ final class StateChanges {
                   subject,
                   shifts.stream().map(AttributeSeries.Shifted::key).collect(Collectors.toSet()));
           int last = shifts.stream().mapToInt(AttributeSeries.Shifted::last).max().orElseThrow();
+          // A batch job's group that starts to run, or a link that comes up, has no problem.
+          boolean isBetter =
+              first.first() > 0
+                  && !isUsual(subject, samples.get(first.first() - 1))
+                  && isUsual(subject, samples.get(first.first()));
           add(ChangeType.STATE, same, subject, samples.get(first.first()), text)
               .until(last + 1 < times.length ? Optional.of(times[last + 1]) : Optional.empty())
               .chart(first.chart())
-              .rank(isStatus ? Rank.HARM : Rank.SIGN)
+              .rank(!isStatus ? Rank.SIGN : isBetter ? Rank.MINOR : Rank.HARM)
               .weight(shifts.size() / 2.0);
         });
   }

@@ -15,10 +15,13 @@ record Stories(Window window) {
   static final long SLACK = 20 * Window.SECOND;
 
   /** In one cluster, what begins this soon after a cause needs no other relation to it. */
-  private static final long AT_ONCE = 10 * Window.SECOND;
+  static final long AT_ONCE = 10 * Window.SECOND;
 
   /** A process is slow for this long after its start. */
   static final long WARM_UP = 120 * Window.SECOND;
+
+  /** A release or a setting explains what begins this soon after it. */
+  private static final long AFTER_SETTING = 900 * Window.SECOND;
 
   /** Only this many lines can explain others, which bounds the comparisons. */
   private static final int MAX_ORIGINS = 300;
@@ -45,18 +48,25 @@ record Stories(Window window) {
     Rank rank = first.fact.rank;
     if (rank == Rank.PLANNED && next.fact.rank == Rank.PLANNED) {
       // The steps of one rollout.
-      return isOfService(first, next)
-          && next.at >= first.at - WARM_UP
-          && next.at <= first.fact.doneAt + WARM_UP;
+      return isOfService(first, next) && first.fact.isNear(next.at, WARM_UP, WARM_UP);
     }
-    if (next.fact.rank == Rank.ORIGIN
-        && rank == Rank.PLANNED
-        && first.fact.type != ChangeType.SETTING) {
+    boolean isSetting = first.fact.type == ChangeType.SETTING;
+    if (next.fact.rank == Rank.ORIGIN && rank == Rank.PLANNED && !isSetting) {
       return false; // a restart that changes nothing is no reason for a crash
     }
     // The time of a planned change is exact, but others are noticed late.
-    long earliest = first.at - window.step - (rank == Rank.PLANNED ? 0 : SLACK);
-    boolean isInTime = first.at != Fact.STANDING && next.at >= earliest && isDuring(first, next);
+    long lead = window.step + (rank == Rank.PLANNED ? 0 : SLACK);
+    // Two restarts explain nothing between them.
+    boolean hasSteps =
+        isSetting || (first.fact.type == ChangeType.EXITED && first.end != Long.MAX_VALUE);
+    boolean isInTime =
+        first.at != Fact.STANDING
+            && next.at >= first.at - lead
+            && isDuring(first, next)
+            && (!hasSteps
+                || next.at == Fact.STANDING
+                || first.fact.isNear(
+                    next.at, lead, isSetting ? AFTER_SETTING : SLACK + window.step));
     // A rate that changes, or a weak sign, is rarely a cause. Nor is harm that was there before.
     boolean isOld = first.at < window.start - SLACK && next.at - first.at > SLACK + window.step;
     if (!isInTime || rank.compareTo(isOld ? Rank.ORIGIN : Rank.HARM) < 0) {
@@ -68,7 +78,7 @@ record Stories(Window window) {
     }
     boolean isAtOnce =
         rank == Rank.PLANNED
-            ? first.end != Long.MAX_VALUE || next.at - first.fact.doneAt <= AT_ONCE
+            ? first.end != Long.MAX_VALUE || first.fact.isNear(next.at, window.step, AT_ONCE)
             : Math.abs(next.at - first.at) <= AT_ONCE;
     return Stream.concat(first.nodes.stream(), first.peers.stream())
             .anyMatch(it -> next.nodes.contains(it) || next.peers.contains(it))

@@ -1,9 +1,12 @@
 package io.meshspan.query.changes;
 
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Consecutive steps of a {@link Window}, without {@code to}, and the ways to find them. */
 record Stretch(int from, int to) {
@@ -54,10 +57,10 @@ record Stretch(int from, int to) {
   }
 
   /**
-   * Finds the longest gap before {@code settled}, if it is {@code factor} times that of the
+   * Finds the gaps before {@code settled} that are {@code factor} times the longest of the
    * baseline.
    */
-  static Optional<Stretch> gap(Window window, float[] counts, int factor, int settled) {
+  static Stream<Stretch> gaps(Window window, float[] counts, int factor, int settled) {
     int usual = 0;
     int events = 0;
     int seen = 0;
@@ -76,19 +79,9 @@ record Stretch(int from, int to) {
     }
     int period = periodOf(counts, window);
     boolean isEarlier = window.first - from > usual + 2;
-    // It was a burst, or had stopped long before the range.
-    if ((period == 0
-            && (events < MIN_EVENTS || !isSteady(seen, window) || (isEarlier && seen < 2 * empty)))
-        || (isEarlier && !window.isShortlyBefore(window.timeOf(from + Math.max(usual, period))))) {
-      return Optional.empty();
-    }
-    Stretch longest = new Stretch(0, 0);
-    for (int i = window.first; i < settled; i++) {
-      if (counts[i] > 0) {
-        from = i + 1;
-      } else if (i + 1 - from > longest.length()) {
-        longest = new Stretch(from, i + 1);
-      }
+    if (period == 0
+        && (events < MIN_EVENTS || !isSteady(seen, window) || (isEarlier && seen < 2 * empty))) {
+      return Stream.of(); // it was a burst
     }
     double meanGap = (double) seen / events;
     boolean isRegular = usual <= 1 || (usual <= 1.2 * meanGap && events >= 2 * MIN_EVENTS);
@@ -96,7 +89,21 @@ record Stretch(int from, int to) {
         period > 0
             ? 2 * period
             : Math.max(factor * (usual + 1.0), isRegular ? 0 : MIN_MISSING * meanGap);
-    return Optional.of(longest)
+    return new Stretch(from, settled)
+        .gaps(window, counts, minLength)
+        .filter(it -> it.to > window.first);
+  }
+
+  /** Its runs of steps without a count, if they have this many steps. */
+  Stream<Stretch> gaps(Window window, float[] counts, double minLength) {
+    List<Stretch> gaps = new ArrayList<>();
+    for (int i = from, begin = from; i <= to; i++) {
+      if (i == to || counts[i] > 0) {
+        gaps.add(new Stretch(begin, i));
+        begin = i + 1;
+      }
+    }
+    return gaps.stream()
         .filter(it -> it.length() >= minLength && it.length() * window.step >= MIN_GAP);
   }
 

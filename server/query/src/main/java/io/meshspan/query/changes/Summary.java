@@ -42,8 +42,11 @@ record Summary(Window window, Set<String> focus) {
     boolean isMinor = fact.rank == Rank.SIGN || fact.type == ChangeType.SLOWER;
     boolean isBrief =
         hasEnded && line.end - line.at < Math.min(BRIEF, (window.end - window.start) / 8);
-    if ((fact.type == ChangeType.SETTING ? fact.doneAt : line.end) < window.start
-        || isPartOfRollout(line)) {
+    boolean isEarlier =
+        fact.type == ChangeType.SETTING
+            ? !fact.isNear(window.eventsFrom, window.end, 0)
+            : line.end < (fact.isEvent() ? window.eventsFrom : window.start);
+    if (isEarlier || isPartOfRollout(line)) {
       score = 0.2 * score / (1 + score);
     } else if (line == line.origin
         && isMinor
@@ -64,13 +67,19 @@ record Summary(Window window, Set<String> focus) {
   private boolean isPartOfRollout(Line line) {
     Fact origin = line.origin.fact;
     Rank rank = line.fact.rank;
-    if (origin.rank != Rank.PLANNED || line == line.origin || rank == Rank.ORIGIN) {
+    if (origin.rank != Rank.PLANNED
+        || line == line.origin
+        || rank == Rank.ORIGIN
+        || line.fact.isOutage) {
       return false;
     } else if (rank == Rank.PLANNED) {
-      return origin.type == ChangeType.SETTING && line.fact.type != ChangeType.SETTING;
+      boolean staysDown = line.end == Long.MAX_VALUE && line.fact.node.isMember;
+      return origin.type == ChangeType.SETTING
+          && line.fact.type != ChangeType.SETTING
+          && !staysDown;
     }
-    return line.at - Stories.SLACK - window.step <= origin.doneAt
-        && (rank == Rank.SIGN || line.end - Stories.WARM_UP <= origin.doneAt);
+    return origin.isNear(line.at, Stories.AT_ONCE + window.step, Stories.SLACK + window.step)
+        && (rank == Rank.SIGN || origin.isNear(line.end, Stories.WARM_UP, Stories.WARM_UP));
   }
 
   /** That of its best line, and a little for each other one that is not folded. */
@@ -84,6 +93,7 @@ record Summary(Window window, Set<String> focus) {
     List<Line> chosen = lines.stream().filter(it -> it.isInSummary).toList();
     lines.stream()
         .filter(it -> !it.isInSummary && it.score >= 1)
+        .filter(it -> it.fact.type != ChangeType.NEW || repetitionsOf(it, chosen) < 1.5)
         .filter(
             it -> chosen.size() + (it == it.origin || it.origin.isInSummary ? 1 : 2) <= MAX_LINES)
         .max(

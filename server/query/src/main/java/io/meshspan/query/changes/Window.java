@@ -35,6 +35,9 @@ final class Window {
   final long end;
   final long step;
 
+  /** Events need no baseline, so they may count from before the start. */
+  final long eventsFrom;
+
   /** The index of the range's first step. */
   final int first;
 
@@ -45,9 +48,10 @@ final class Window {
 
   private final BitSet baseline = new BitSet();
 
-  Window(TimeRange range, long earliestSpan, List<TimeRange> incidents) {
+  Window(TimeRange range, long since, long earliestSpan, List<TimeRange> incidents) {
     end = range.endEpochNanos();
     start = range.startEpochNanos();
+    eventsFrom = Math.min(start, since);
     long earliest = Math.min(earliestSpan, start);
     long wanted = Math.max(MIN_BASELINE, end - start);
     long length = Math.min(start - earliest, wanted + overlap(incidents, MAX_GROWTH * wanted));
@@ -114,7 +118,7 @@ final class Window {
 
   /** Whether an exit, a release or an election at this time is listed. */
   boolean isShortlyBefore(long time) {
-    return time >= start - MIN_BASELINE;
+    return time >= eventsFrom - MIN_BASELINE;
   }
 
   /** Whether a node's spans begin well after the baseline does. */

@@ -39,7 +39,7 @@ final class Words {
 
   static String duration(long nanos) {
     double seconds = nanos / 1e9;
-    if (seconds < 120) {
+    if (seconds < 119.5) {
       return Amounts.seconds(seconds);
     }
     return seconds < 7200 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";

@@ -3,11 +3,14 @@ package io.meshspan.query.changes;
 import static io.meshspan.query.changes.Script.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.meshspan.store.model.SpanKind;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoriesTest {
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
@@ -88,7 +91,8 @@ class StoriesTest {
 
     assertThat(summary())
         .containsExactly(
-            "exited n1, n2 (+20 s), n3 (+40 s): shut down gracefully, and was back after 5 s (until 08:05:55)");
+            "exited n1, n2 (+20 s), n3 (+40 s): shut down gracefully, and was back after 5 s (until"
+                + " 08:05:55)");
   }
 
   @Test
@@ -180,7 +184,7 @@ class StoriesTest {
         script.span(second, member("n1"), "mesh.login_failure", "mesh.client.id=" + client);
       }
     }
-    script.focus = new Focus(Set.of("mailer"), List.of());
+    script.focus = new Focus(Set.of("mailer"), List.of(), Long.MAX_VALUE);
 
     assertThat(summary()).hasSize(3).first().asString().contains("(client mailer)");
   }
@@ -243,6 +247,152 @@ class StoriesTest {
     }
 
     assertThat(script.text()).contains("n1: Rounds.start: 0.25/s → 0/s");
+    assertThat(summary()).isEmpty();
+  }
+
+  @Test
+  void aNodeThatReturnsAndFallsSilentAgainHasBothLines() {
+    for (int second = 0; second <= 375; second += second == 310 ? 40 : 1) {
+      script.span(second, member("n1"), "raft.status", "");
+    }
+    run("n2", 400, 400, "n2", "n2");
+
+    assertThat(summary())
+        .containsExactly(
+            "silent n1: sent no spans for 40 s, and reported no exit (until 08:05:50)",
+            "silent n1: sent no spans for 25 s, and reported no exit");
+  }
+
+  @Test
+  void aReleaseDoesNotFoldTheOutageThatItBrings() {
+    every(
+        0.25,
+        second ->
+            script.span(
+                second,
+                second < 320 ? "shop a service.version=1.0" : "shop b service.version=1.1",
+                "GET /",
+                "http.response.status_code=" + (second >= 320 && second < 360 ? 500 : 200)));
+
+    assertThat(summary())
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("↳ failing")
+        .contains("160 of 160");
+  }
+
+  @Test
+  void twoRestartsExplainNothingBetweenThem() {
+    for (int second = 0; second < Script.END; second += 2) {
+      int started = second < 306 ? -1000 : second < 386 ? 306 : 386;
+      script.span(
+          second, member("n1"), "runtime.status", "runtime.uptime=" + (second - started + 0.5));
+    }
+    script.span(304.5, member("n1"), "mesh.node_stop", "");
+    script.span(384.5, member("n1"), "mesh.node_stop", "");
+    run("n2", 400, 400, "n2", "n2");
+    link(345, "n2", "n1", "down");
+
+    assertThat(summary()).first().isEqualTo("new n2: link change (peer n1): state down");
+  }
+
+  @Test
+  void aMemberThatDoesNotReturnFromAReleaseIsInTheSummary() {
+    every(
+        2,
+        second ->
+            script.span(
+                second,
+                member("n1") + " service.version=" + (second < 320 ? "1.0" : "1.1"),
+                "raft.status",
+                ""));
+    run("n2", 340, 400, "n1", "n1");
+    script.span(340.5, member("n2"), "mesh.node_stop", "");
+
+    assertThat(summary()).contains("↳ exited n2: shut down gracefully, and is still down");
+  }
+
+  @Test
+  void twoClustersShareNoLine() {
+    for (String cluster : List.of("east", "west")) {
+      for (int second = 0; second < 340; second += 2) {
+        script.span(second, member("n1") + " service.namespace=" + cluster, "raft.status", "");
+      }
+    }
+
+    assertThat(summary()).hasSize(2).anyMatch(it -> it.startsWith("silent n1@west:"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 1"})
+  void lostReplicasAreInTheSummaryUnlessOthersTakeTheirRequests(boolean isTakenOver, int lines) {
+    every(
+        0.25,
+        second -> {
+          int pod = (int) (4 * second) % 4;
+          if (second < 340 || pod == 0 || isTakenOver) {
+            script
+                .span(second, "shop p" + (second < 340 ? pod : 0), "GET /", "")
+                .kind(SpanKind.SERVER);
+          }
+        });
+
+    assertThat(summary().stream().filter(it -> it.startsWith("silent"))).hasSize(lines);
+  }
+
+  @Test
+  void failuresThatBeganBeforeTheRangeHaveTheirOwnOnset() {
+    every(
+        0.25,
+        second ->
+            script.span(
+                second,
+                "shop a",
+                "GET /",
+                "http.response.status_code=" + (second >= 270 ? 500 : 200)));
+
+    assertThat(script.lines()).singleElement().asString().startsWith("08:04:30.0 failing");
+  }
+
+  @Test
+  void aCrashInTheBaselineIsInTheSummaryIfItsTimeWasAskedFor() {
+    run("n1", 200, 220, "n2", "n2");
+    script.focus = new Focus(Set.of(), List.of(), Script.nanos(0));
+
+    assertThat(summary()).singleElement().asString().contains("without shutting down");
+  }
+
+  @Test
+  void aGapInAllSpansIsOneLine() {
+    every(
+        0.5,
+        second -> {
+          for (String node :
+              second < 320 || second > 360 ? List.of("shop a", "mail a") : List.<String>of()) {
+            script.span(second, node, "GET /", "");
+          }
+        });
+
+    assertThat(summary())
+        .singleElement()
+        .asString()
+        .contains("mail, shop", "nor did any other node");
+  }
+
+  @Test
+  void aGroupThatStartsToConsumeIsFolded() {
+    every(
+        2,
+        second ->
+            script.span(
+                second,
+                member("n1"),
+                "consumer_group.status",
+                "messaging.consumer.group.name=export; consumer_group.state="
+                    + (second < 340 ? "empty" : "stable")));
+
+    assertThat(script.text()).contains("empty → stable");
     assertThat(summary()).isEmpty();
   }
 }
