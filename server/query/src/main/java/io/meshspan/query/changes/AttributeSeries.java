@@ -55,7 +55,7 @@ final class AttributeSeries {
   private static final int MAX_PARTITIONS = 3;
   private static final int MAX_MEMBERS = 4;
   private static final Pattern POSITION =
-      Pattern.compile("\\.((committed|end|index|height)$|offset\\.)");
+      Pattern.compile("[._]((committed|end|index|height)$|offset\\.)");
 
   /**
    * A change of the attribute.
@@ -104,7 +104,12 @@ final class AttributeSeries {
     boolean isPosition = POSITION.matcher(key.name()).find();
     boolean isCount = key.type().equals("int") && key.unit().startsWith("{");
     boolean alwaysRises =
-        earlyFalls == 0 && earlyRises > MAX_TRANSITIONS && 2 * rises > times.length;
+        earlyFalls == 0
+            && earlyRises > (isStatus ? MAX_TRANSITIONS : 0)
+            && (2 * rises > times.length
+                || (!isStatus
+                    && IntStream.range(1, times.length)
+                        .noneMatch(i -> numbers[i] < numbers[i - 1])));
     if (isPosition || (alwaysRises && !key.unit().equals("s") && !key.equals(ConsumerLag.KEY))) {
       return isStatus && earlyRises >= MIN_BASELINE
           ? setback(numbers).or(() -> growth(numbers))

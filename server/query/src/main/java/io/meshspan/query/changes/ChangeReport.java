@@ -109,19 +109,17 @@ public record ChangeReport(
 
     Function<Node, String> names = scan.names();
     for (Focus.Derived each : focus.facts()) {
-      scan.nodes().stream()
-          .filter(
-              it ->
-                  it.mesh.equals(each.mesh())
-                      && each.nodes().contains(it.mesh.local(names.apply(it))))
-          .map(it -> scan.add(each.type(), each, it, each.since(), each.text()))
-          .forEach(
-              it ->
-                  it.until(each.until())
-                          .rank(each.type() == ChangeType.DIFFERS ? Rank.CAUSE : Rank.SIGN)
-                          .weight(3)
-                          .subject =
-                      each.subject());
+      for (Node node : scan.nodes()) {
+        if (node.mesh.equals(each.mesh())
+            && each.nodes().contains(node.mesh.local(names.apply(node)))) {
+          Fact fact =
+              scan.add(each.type(), each, node, each.since(), each.text())
+                  .until(each.until())
+                  .weight(3);
+          fact.rank = each.type() == ChangeType.DIFFERS ? Rank.CAUSE : Rank.SIGN;
+          fact.subject = each.subject();
+        }
+      }
     }
     List<Line> unordered = new Lines(scan, names).all();
     new Stories(window).group(unordered);

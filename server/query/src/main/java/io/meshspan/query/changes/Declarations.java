@@ -11,6 +11,7 @@ import io.meshspan.model.runtime.SpanActivity;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
@@ -215,10 +216,12 @@ final class Declarations {
         .orElse("");
   }
 
-  /** The attributes of typed spans or events, without their subject. */
+  /** The attributes of typed spans or events: the outcome first, and without their subject. */
   String describe(String name, List<SpanFields> all) {
     List<String> parts = new ArrayList<>();
-    for (Key key : events.getOrDefault(name, keysOf(name))) {
+    List<Key> keys = new ArrayList<>(events.getOrDefault(name, keysOf(name)));
+    keys.sort(Comparator.comparing(it -> !STATE.matcher(it.name()).find()));
+    for (Key key : keys) {
       List<AttributeValue> values =
           all.stream()
               .map(it -> it.get(key.name()))

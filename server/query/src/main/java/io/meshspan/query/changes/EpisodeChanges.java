@@ -50,7 +50,11 @@ final class EpisodeChanges {
       double value,
       String measure,
       boolean isSevere,
-      Rank rank) {}
+      Rank rank) {
+    Reading(ChangeType type, String key, long since, double value, String measure) {
+      this(type, key, since, value, measure, false, type.rank);
+    }
+  }
 
   private record Key(ChangeType type, String key, Node node) {}
 
@@ -120,13 +124,7 @@ final class EpisodeChanges {
         node,
         span,
         new Reading(
-            ChangeType.BUSY,
-            Words.masked(thread),
-            busy.since(),
-            nanos / 1e9,
-            "seconds busy",
-            false,
-            Rank.SIGN),
+            ChangeType.BUSY, Words.masked(thread), busy.since(), nanos / 1e9, "seconds busy"),
         () ->
             "thread %s has been busy for %s, and was last seen %s"
                 .formatted(thread, Words.duration(nanos), busy.doing()),
@@ -178,7 +176,7 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(ChangeType.NETWORK, text, since, count, "connections", false, Rank.CAUSE),
+        new Reading(ChangeType.NETWORK, text, since, count, "connections"),
         () -> text,
         "");
   }
@@ -222,14 +220,7 @@ final class EpisodeChanges {
     add(
         node,
         span,
-        new Reading(
-            ChangeType.HANGING,
-            name,
-            span.startEpochNanos() - age,
-            age / 1e9,
-            "seconds",
-            false,
-            Rank.HARM),
+        new Reading(ChangeType.HANGING, name, span.startEpochNanos() - age, age / 1e9, "seconds"),
         () -> name + " is unfinished after " + Words.duration(age),
         "");
   }

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,16 +59,20 @@ final class Lines {
   /** The nodes by their names, hosts and addresses. */
   private final Map<String, Set<Node>> aliases = new HashMap<>();
 
-  private final boolean isOfOneMesh;
+  /** By the names of nodes and of services. */
+  private final Map<String, Set<Object>> meshesByName = new HashMap<>();
 
   Lines(ChangeScan scan, Function<Node, String> names) {
     this.scan = scan;
     this.names = names;
     window = scan.window;
-    isOfOneMesh = scan.nodes().stream().map(it -> it.mesh).distinct().count() == 1;
+
     for (Node node : scan.nodes()) {
       String name = node.mesh.local(names.apply(node));
 
+      for (String each : List.of(name, node.service())) {
+        meshesByName.computeIfAbsent(each, any -> new HashSet<>()).add(node.mesh);
+      }
       Stream.concat(Stream.of(name.substring(name.lastIndexOf(' ') + 1)), node.addresses.stream())
           .flatMap(it -> Stream.of(it, it.replaceFirst(":\\d+$", "")))
           .filter(it -> !it.matches("\\d+|127\\.0\\.0\\.1|0\\.0\\.0\\.0.*"))
@@ -213,19 +216,23 @@ final class Lines {
   /** Takes all nodes of its service that have the fact. Replicas often have random names. */
   private String labelOf(Node node, Set<Node> same) {
     List<Node> replicas = scan.replicasOf(node);
-    UnaryOperator<String> qualified = it -> isOfOneMesh ? it : node.mesh.qualify(it);
-    String name = qualified.apply(node.mesh.local(names.apply(node)));
+    String local = node.mesh.local(names.apply(node));
+    boolean isAmbiguous =
+        Stream.of(local, node.service()).anyMatch(it -> meshesByName.get(it).size() > 1);
+    String name = isAmbiguous ? node.mesh.qualify(local) : local;
     if (node.isMember || replicas.size() == 1) {
       return name;
     }
     String age = ageOf(node, replicas);
-    if (same.size() == 1
-        || (same.size() <= MAX_NODES && !RANDOM_NAME.matcher(node.mesh.local(name)).find())) {
+    if (same.size() == 1 || (same.size() <= MAX_NODES && !RANDOM_NAME.matcher(local).find())) {
       return name + (age.isEmpty() ? "" : " (" + age.strip() + ")");
     }
     boolean isAlike = same.stream().allMatch(it -> ageOf(it, replicas).equals(age));
     return "%s (%d %sinstances)"
-        .formatted(qualified.apply(node.service()), same.size(), isAlike ? age : "");
+        .formatted(
+            isAmbiguous ? node.mesh.qualify(node.service()) : node.service(),
+            same.size(),
+            isAlike ? age : "");
   }
 
   /** "new " if it has joined replicas that ran before, "old " if such a one has outlived it. */

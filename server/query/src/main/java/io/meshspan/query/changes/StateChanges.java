@@ -265,8 +265,8 @@ final class StateChanges {
           for (Declarations.Key key : keys) {
             boolean isOfElection =
                 GroupReport.isLeaderKey(key.name())
-                    || (isElected && GroupReport.isElectionKey(key.name()));
-            if (!key.isSubject() && (isStatus ? !isOfElection : !key.isEnum())) {
+                    || ((isElected || !isStatus) && GroupReport.isElectionKey(key.name()));
+            if (!key.isSubject() && !isOfElection && (isStatus || !key.isEnum())) {
               new AttributeSeries(key, times, fields, window)
                   .shift(isStatus)
                   .ifPresent(shifts::add);

@@ -30,7 +30,7 @@ record Stories(Window window) {
   void group(List<Line> lines) {
     List<Line> nearestFirst = new ArrayList<>(lines);
     nearestFirst.sort(
-        Comparator.comparing((Line it) -> it.fact.rank)
+        Comparator.comparing(Stories::rankAsOrigin)
             .reversed()
             .thenComparing(it -> it.fact.type != ChangeType.SETTING)
             .thenComparing(it -> it.fact.type == ChangeType.STOPPED) // its onset is its last run
@@ -42,6 +42,14 @@ record Stories(Window window) {
           .findFirst()
           .ifPresent(it -> line.origin = it.origin);
     }
+  }
+
+  /** A member's job often stops because its cluster has a problem. */
+  private static Rank rankAsOrigin(Line line) {
+    Fact fact = line.fact;
+    return fact.type == ChangeType.STOPPED && fact.node.isMember && fact.rank == Rank.CAUSE
+        ? Rank.HARM
+        : fact.rank;
   }
 
   private boolean explains(Line first, Line next) {

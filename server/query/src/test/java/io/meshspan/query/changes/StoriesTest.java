@@ -395,4 +395,29 @@ class StoriesTest {
     assertThat(script.text()).contains("empty → stable");
     assertThat(summary()).isEmpty();
   }
+
+  @Test
+  void aLeadersJobThatStopsWithTheElectionFollowsIt() {
+    run("n1", 400, 400, "n1", "");
+    for (int second = 3; second < 320; second += 4) {
+      script.span(second, member("n1"), "Rounds.start", "");
+    }
+
+    assertThat(summary()).hasSize(2).first().asString().startsWith("state n1: lost its leader");
+  }
+
+  @Test
+  void countersAndTermsOfOperationsAreNoChange() {
+    for (int i = 0; i < 13; i++) {
+      int second = 30 * i + 10;
+      script.span(
+          second,
+          member("n1"),
+          "ml.training",
+          "ml.training.examples=" + (i < 5 ? 1 : i < 10 ? 20 : 100 * i));
+      script.span(second, member("n1"), "raft.commit", "raft.term=" + (second < 300 ? 1 : 44));
+    }
+
+    assertThat(script.lines()).isEmpty();
+  }
 }
