@@ -20,6 +20,9 @@ record Silences(ChangeScan scan, Window window, Node node, boolean isQuiet, long
   /** A node without a heartbeat is silent after this many of its longest gaps in the baseline. */
   private static final int FACTOR = 2;
 
+  /** Fewer spans of a service halve by chance. */
+  private static final int MIN_SPANS = 50;
+
   static void report(ChangeScan scan, Node node, boolean hasReports) {
     Window window = scan.window;
     NodeDirectory nodes = scan.queries.nodes();
@@ -51,10 +54,9 @@ record Silences(ChangeScan scan, Window window, Node node, boolean isQuiet, long
     double ofOthers = spansOf(replicas.stream(), gap);
     // Other replicas have taken over, unless the service has lost half of its spans.
     Stretch before = new Stretch(Math.max(0, gap.from() - gap.length()), gap.from());
+    double expected = spansOf(replicas.stream(), before) * gap.length() / before.length();
     boolean isReplaced =
-        !node.isMember
-            && ofOthers > 0
-            && 2 * ofOthers * before.length() >= spansOf(replicas.stream(), before) * gap.length();
+        !node.isMember && ofOthers > 0 && (expected < MIN_SPANS || 2 * ofOthers >= expected);
     boolean isExplained =
         node.isAbsentAt(from + (to - from) / 2, 0) && node.isAbsentAt(from, 2 * window.step);
     // A start is slow, and its first spans may lack the node's ID.
