@@ -67,7 +67,7 @@ record Silences(ChangeScan scan, Window window, Node node, boolean isQuiet, long
                 : !node.isMember && replicas.stream().anyMatch(it -> it.isMember));
     if (isExplained
         || isStarting
-        || !window.isShortlyBefore(isReplaced && until.isEmpty() ? from : to)) {
+        || !window.isShortlyBefore((isQuiet || isReplaced) && until.isEmpty() ? from : to)) {
       return;
     }
     boolean isOfAll =
