@@ -151,10 +151,10 @@ public final class Invariant {
   Optional<String> violationIn(History history, Consumer<Invariant> onSkipped) {
     Options options = new Options();
     changes.forEach(each -> each.accept(options));
-    Pattern name = wildcard(span);
+
     List<Reading> all =
-        history.spans.stream()
-            .filter(each -> name.matcher(each.getName()).matches())
+        history
+            .named(wildcard(span))
             .filter(options.isComparable)
             .map(each -> read(each, options, history))
             .filter(each -> !each.per().contains(""))
@@ -198,7 +198,7 @@ public final class Invariant {
         options.group.stream().map(name -> text(each, name)).toList(),
         options.per.stream().map(name -> text(each, name)).toList(),
         value,
-        history.processOf(node, each) + " " + text(each, options.same),
+        type == Type.UNIQUE ? "" : history.processOf(node, each) + " " + text(each, options.same),
         isOutsider);
   }
 

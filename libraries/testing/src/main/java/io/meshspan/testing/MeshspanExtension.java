@@ -6,13 +6,27 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.propagation.ContextPropagators;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.assertj.core.api.AssertProvider;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -43,20 +57,36 @@ public final class MeshspanExtension
   private static final String NO_TEST = "";
 
   private final InMemorySpanExporter ended = InMemorySpanExporter.create();
-  private final OpenTelemetrySdk openTelemetry =
-      OpenTelemetrySdk.builder()
-          .setTracerProvider(
-              SdkTracerProvider.builder()
-                  .addSpanProcessor(SimpleSpanProcessor.create(ended))
-                  .build())
-          .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
-          .build();
+  private final TestClock clock = new TestClock();
+  private final Random ids = new Random();
+  private final Map<String, TestNode> nodes = new ConcurrentHashMap<>();
+
+  /** For each situation of {@link #sometimes}, why it was last missed; "" once it has occurred. */
+  private final Map<String, String> situations = new ConcurrentSkipListMap<>();
+
+  /** A notice is logged once in a test, however many runs it has. */
+  private final Set<String> notices = ConcurrentHashMap.newKeySet();
+
+  private final OpenTelemetry openTelemetry = sdkOf(Resource.getDefault());
   private final Meshspan meshspan = Meshspan.of(openTelemetry);
   private final AtomicReference<String> running = new AtomicReference<>(NO_TEST);
   private final boolean isGlobal;
 
   private MeshspanExtension(boolean isGlobal) {
     this.isGlobal = isGlobal;
+  }
+
+  private OpenTelemetry sdkOf(Resource resource) {
+    return OpenTelemetrySdk.builder()
+        .setTracerProvider(
+            SdkTracerProvider.builder()
+                .setResource(resource)
+                .setClock(clock)
+                .setIdGenerator(new SeededIds(ids))
+                .addSpanProcessor(SimpleSpanProcessor.create(ended))
+                .build())
+        .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
+        .build();
   }
 
   /** For code that receives {@link #meshspan()} or {@link #openTelemetry()}. */
@@ -82,6 +112,80 @@ public final class MeshspanExtension
     return openTelemetry;
   }
 
+  /** The node with this ID. It is the same object until the end of the test or run. */
+  public TestNode node(String id) {
+    return nodes.computeIfAbsent(id, any -> new TestNode(id, this::sdkOf));
+  }
+
+  /**
+   * Takes the times of spans from a simulation, until the end of the test or run. Call it before
+   * the first span.
+   *
+   * @param elapsed the time since the simulation's start, which spans show as midnight UTC
+   */
+  public void useClock(LongSupplier elapsed, TimeUnit unit) {
+    clock.follow(elapsed, unit);
+  }
+
+  /**
+   * Calls {@code run} with each seed from {@code first} to {@code last}, inclusive. Each run begins
+   * without spans and nodes, and its trace and span IDs follow from its seed.
+   *
+   * @throws AssertionError at the first run that throws, with its seed
+   * @throws IllegalArgumentException if there is no seed
+   */
+  public void forEachSeed(long first, long last, LongConsumer run) {
+    if (first > last) {
+      throw new IllegalArgumentException(
+          "The first seed, " + first + ", is above the last, " + last + ".");
+    }
+    LongStream.rangeClosed(first, last)
+        .forEach(
+            seed -> {
+              reset();
+              // The simulation may use the same seed, and close seeds begin alike.
+              ids.setSeed(new SplittableRandom(seed).nextLong());
+              try {
+                run.accept(seed);
+              } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(
+                    "Seed "
+                        + seed
+                        + " failed: "
+                        + (e instanceof AssertionError ? e.getMessage() : e),
+                    e);
+              }
+            });
+  }
+
+  /**
+   * Checks the spans so far, but fails only at the end of the test, if no call for this situation
+   * has passed. It shows that some run has reached a rare state.
+   *
+   * @param situation such as "a log is truncated"
+   */
+  public void sometimes(String situation, Consumer<SpansAssert> assertion) {
+    if (!"".equals(situations.get(situation))) {
+      try {
+        assertion.accept(assertThat());
+        situations.put(situation, "");
+      } catch (AssertionError e) {
+        String miss =
+            "No run has reached the situation \""
+                + situation
+                + "\". In the last one: "
+                + e.getMessage();
+        situations.merge(situation, miss, (old, next) -> old.isEmpty() ? old : next);
+      }
+    }
+  }
+
+  private void reset() {
+    ended.reset();
+    nodes.clear();
+    clock.reset();
+  }
+
   /** The ended spans, in the order in which they ended. */
   public List<SpanData> spans() {
     return ended.getFinishedSpanItems();
@@ -90,7 +194,7 @@ public final class MeshspanExtension
   /** Called by AssertJ's {@code assertThat(spans)}. */
   @Override
   public SpansAssert assertThat() {
-    return SpansAssert.of(this::spans);
+    return new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add));
   }
 
   @Override
@@ -103,7 +207,9 @@ public final class MeshspanExtension
           "Two tests share this MeshspanExtension and run concurrently, so that each would see the"
               + " other's spans. Make the field non-static, with a test instance per method.");
     }
-    ended.reset();
+    reset();
+    situations.clear();
+    notices.clear();
     if (isGlobal) {
       GlobalOpenTelemetry.resetForTest();
       GlobalOpenTelemetry.set(openTelemetry);
@@ -116,6 +222,11 @@ public final class MeshspanExtension
     if (isGlobal) {
       GlobalOpenTelemetry.resetForTest();
       globalLock(test).release();
+    }
+    String misses =
+        situations.values().stream().filter(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
+    if (!misses.isEmpty() && test.getExecutionException().isEmpty()) {
+      throw new AssertionError(misses);
     }
   }
 

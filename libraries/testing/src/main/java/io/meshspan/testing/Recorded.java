@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -19,8 +20,10 @@ import java.util.function.UnaryOperator;
  *
  * @param ended supplies the spans that have ended
  * @param limit the maximum time to wait; zero for none
+ * @param isNew whether a notice has not been logged yet
  */
-record Recorded(Supplier<? extends Collection<SpanData>> ended, Duration limit) {
+record Recorded(
+    Supplier<? extends Collection<SpanData>> ended, Duration limit, Predicate<String> isNew) {
   private static final long INTERVAL_MILLIS = 5;
 
   /** The spans with this name that meet all conditions; at least one. */
@@ -57,7 +60,7 @@ record Recorded(Supplier<? extends Collection<SpanData>> ended, Duration limit) 
                           ? Optional.empty()
                           : Optional.of(Report.nothingToCompare(all, skipped)));
         });
-    if (!skipped.isEmpty()) {
+    if (!skipped.isEmpty() && isNew.test(Report.skipped(skipped))) {
       System.getLogger(Invariant.class.getName()).log(Level.INFO, Report.skipped(skipped));
     }
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class SpansAssert extends FamilyAsserts {
   private final Recorded recorded;
 
-  private SpansAssert(Recorded recorded) {
+  SpansAssert(Recorded recorded) {
     this.recorded = recorded;
   }
 
@@ -27,14 +27,14 @@ public final class SpansAssert extends FamilyAsserts {
    * @param ended supplies the ended spans; called repeatedly while waiting
    */
   public static SpansAssert of(Supplier<? extends Collection<SpanData>> ended) {
-    return new SpansAssert(new Recorded(ended, Duration.ZERO));
+    return new SpansAssert(new Recorded(ended, Duration.ZERO, any -> true));
   }
 
   /**
    * Waits up to this time for each assertion to become true, for spans that end on other threads.
    */
   public SpansAssert within(Duration limit) {
-    return new SpansAssert(new Recorded(recorded.ended(), limit));
+    return new SpansAssert(new Recorded(recorded.ended(), limit, recorded.isNew()));
   }
 
   /** Requires a span with this name. */
