@@ -5,9 +5,11 @@ import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.query.protocols.SpanColumns;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
+import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import io.meshspan.store.model.Resource;
@@ -171,8 +173,31 @@ final class ChangeScan {
 
   /** Returns null for a node outside of the report's scope. */
   Node knownNodeOf(Span span) {
-    ProcessIdentity process = queries.nodes().processOf(span.resource());
-    return nodes.get(queries.nodes().keyOf(process, NodeDirectory.nodeIdOf(span)));
+    return knownNode(span.resource(), NodeDirectory.nodeIdOf(span));
+  }
+
+  private Node knownNode(Resource resource, String nodeId) {
+    return nodes.get(queries.nodes().keyOf(queries.nodes().processOf(resource), nodeId));
+  }
+
+  /** The start of a node's last span before a step; 0 if there is none. Sums show only its step. */
+  long lastSpanBefore(Node node, int step) {
+    long[] last = {node.lastBefore(step)};
+    long end = window.timeOf(window.indexOf(last[0]) + 1) - 1;
+    SpanColumns columns = new SpanColumns(Stream.of());
+    if (last[0] > 0 && last[0] < end) {
+      queries.observe(
+          columns.projection(
+              new TimeRange(last[0], end), new SpanPredicate.OnService(node.service()::equals)),
+          inTime(
+              span -> {
+                String nodeId = columns.fieldsOf(span).text(ProcessIdentity.NODE_ID);
+                if (node.equals(knownNode(span.series().resource(), nodeId))) {
+                  last[0] = Math.max(last[0], span.startEpochNanos());
+                }
+              }));
+    }
+    return last[0];
   }
 
   Collection<Node> nodes() {

@@ -91,8 +91,9 @@ final class ProcessChanges {
           isStart(each) || isBack
               ? Optional.of(events.get(isBack ? ++i : i).at())
               : Optional.empty();
-      long last = lastBeforeGap(node, each.at());
-      long at = each.type() == ProcessEvent.Type.START_AFTER_CRASH && last > 0 ? last : each.at();
+      long last =
+          each.type() == ProcessEvent.Type.START_AFTER_CRASH ? lastBeforeGap(node, each.at()) : 0;
+      long at = last > 0 ? last : each.at();
       node.absences.add(
           new TimeRange(at, back.map(it -> it + Launch.STARTING).orElse(Math.max(at, window.end))));
       if (each.type() == ProcessEvent.Type.START
@@ -114,10 +115,10 @@ final class ProcessChanges {
   private long lastBeforeGap(Node node, long start) {
     for (int i = window.indexOf(start); i >= window.indexOf(start - Launch.STARTING); i--) {
       if (node.spans[i] == 0) {
-        return node.lastBefore(i);
+        return scan.lastSpanBefore(node, i);
       }
     }
-    return node.lastBefore(window.indexOf(start));
+    return scan.lastSpanBefore(node, window.indexOf(start));
   }
 
   private void report(Node node, String key, List<Downtime> alike) {

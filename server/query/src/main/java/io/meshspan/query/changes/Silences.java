@@ -47,7 +47,7 @@ record Silences(ChangeScan scan, Window window, Node node, boolean isQuiet, long
   }
 
   private void report(Stretch gap) {
-    long from = node.lastBefore(gap.from());
+
     Optional<Long> until = gap.until(window).filter(any -> gap.to() < settled);
     long to = until.orElse(end);
     List<Node> replicas = scan.replicasOf(node);
@@ -57,6 +57,7 @@ record Silences(ChangeScan scan, Window window, Node node, boolean isQuiet, long
     double expected = spansOf(replicas.stream(), before) * gap.length() / before.length();
     boolean isReplaced =
         !node.isMember && ofOthers > 0 && (expected < MIN_SPANS || 2 * ofOthers >= expected);
+    long from = scan.lastSpanBefore(node, gap.from());
     boolean isExplained =
         node.isAbsentAt(from + (to - from) / 2, 0) && node.isAbsentAt(from, 2 * window.step);
     // A start is slow, and its first spans may lack the node's ID.
