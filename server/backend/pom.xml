@@ -18,6 +18,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagram</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId></dependency>

@@ -13,6 +13,7 @@ import io.meshspan.cli.family.GenerateCommand;
 import io.meshspan.cli.family.LintCommand;
 import io.meshspan.cli.findings.AcceptCommand;
 import io.meshspan.cli.findings.ChangesCommand;
+import io.meshspan.cli.findings.DiagramCommand;
 import io.meshspan.cli.findings.FindingsCommand;
 import io.meshspan.cli.findings.ForgetCommand;
 import io.meshspan.cli.findings.SilenceCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StatusCommand.class,
       FindingsCommand.class,
       ChangesCommand.class,
+      DiagramCommand.class,
       SilenceCommand.class,
       AcceptCommand.class,
       ForgetCommand.class,

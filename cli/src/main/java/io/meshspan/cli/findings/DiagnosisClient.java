@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /** Calls the routes of a backend's diagnosis. Failures are {@link UserErrorException}s. */
 public final class DiagnosisClient {
+  private static final Pattern REPORT = Pattern.compile("Changes|Messages|Incident \\d");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String API = "/api/meshspan/";
   private static final Set<Integer> USER_ERRORS = Set.of(400, 403, 404, 421);
@@ -53,15 +55,21 @@ public final class DiagnosisClient {
   }
 
   /** Returns a change report in the format that the parameters name. */
-  String changes(Map<String, Optional<?>> parameters) {
-    StringJoiner path = new StringJoiner("&", API + "changes?", "");
+  String report(String route, Map<String, Optional<?>> parameters) {
+    StringJoiner path = new StringJoiner("&", API + route + "?", "");
     parameters.forEach(
         (name, value) -> value.ifPresent(it -> path.add(name + "=" + encode(it.toString()))));
     HttpResponse<InputStream> response = backend.get(path.toString());
     try (InputStream body = response.body()) {
       String text = new String(body.readAllBytes(), UTF_8);
       // Any server has a page, and a 404.
-      if (response.statusCode() == 200 && text.contains("Changes")) {
+      if (response.statusCode() == 200
+          && response
+              .headers()
+              .firstValue("content-type")
+              .filter(it -> it.startsWith("text/html"))
+              .isEmpty()
+          && REPORT.matcher(text).find()) {
         return text;
       } else if (response.statusCode() != 200
           && (response.statusCode() != 404 || text.startsWith("There is no "))) {
@@ -70,7 +78,11 @@ public final class DiagnosisClient {
     } catch (IOException e) {
       throw new UserErrorException(backend + " closed the connection early; try again", e);
     }
-    throw BackendPort.WEB_UI.mismatch(backend + " does not report changes, or is an older version");
+    throw BackendPort.WEB_UI.mismatch(
+        backend
+            + " does not report "
+            + (route.equals("changes") ? route : route + "s")
+            + ", or is an older version");
   }
 
   /**

@@ -10,10 +10,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Parses a time in the past: a duration before now, the last such time of day, or a date. */
-final class SinceConverter implements ITypeConverter<Instant> {
+public final class SinceConverter implements ITypeConverter<Instant> {
   private final Clock clock;
 
-  SinceConverter() {
+  public SinceConverter() {
     this(Clock.system(ZoneId.systemDefault()));
   }
 
@@ -31,7 +31,8 @@ final class SinceConverter implements ITypeConverter<Instant> {
       throw new TypeConversionException(
           "\""
               + text
-              + "\" is neither a duration like 30m or 2d, nor a time like 02:10, 2030-01-31 or 2030-01-31T02:10Z");
+              + "\" is neither a duration like 30m or 2d, nor a time like 02:10, 2030-01-31 or"
+              + " 2030-01-31T02:10Z");
     }
     if (since.isAfter(now)) {
       throw new TypeConversionException("\"" + text + "\" is in the future");
@@ -40,6 +41,9 @@ final class SinceConverter implements ITypeConverter<Instant> {
   }
 
   private Instant time(String text) {
+    if (text.matches("\\d+[smhd]")) {
+      return Instant.EPOCH; // over 292 years
+    }
     return text.matches("\\d{4}-\\d\\d-\\d\\d")
         ? LocalDate.parse(text).atStartOfDay(clock.getZone()).toInstant()
         : EndConverter.parse(text, clock, -1);

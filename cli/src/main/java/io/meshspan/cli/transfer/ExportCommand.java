@@ -1,8 +1,8 @@
 package io.meshspan.cli.transfer;
 
 import io.meshspan.cli.common.BackendPort;
-import io.meshspan.cli.common.DurationConverter;
 import io.meshspan.cli.common.UserErrorException;
+import io.meshspan.cli.findings.SinceConverter;
 import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.cli.remote.RemoteBackend;
 import java.io.IOException;
@@ -63,10 +63,20 @@ public final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      defaultValue = "1h",
-      converter = DurationConverter.Range.class,
-      description = "Time range until now, such as 90s, 5m, 24h or 7d (default: 1h).")
-  private Duration since;
+      converter = SinceConverter.class,
+      description =
+          "The start of the range: a duration before now such as 90s, 5m or 7d, or a time such as"
+              + " 02:10 (default: an hour before its end).")
+  private Instant since;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      converter = SinceConverter.class,
+      description =
+          "The end of the range: a duration before now, or a time such as 02:10 or"
+              + " 2030-01-31T02:10Z (default: now).")
+  private Instant until;
 
   @Option(names = "--all", description = "All stored traces, whatever their time.")
   private boolean isAll;
@@ -135,10 +145,12 @@ public final class ExportCommand implements Callable<Integer> {
 
   private ExportSelection selection() {
     Instant now = Instant.now();
-    Instant from = now.minus(since);
+    Instant from = since != null ? since : (until == null ? now : until).minus(Duration.ofHours(1));
     return new ExportSelection(
         isAll || from.isBefore(Instant.EPOCH) ? Instant.EPOCH : from,
-        isAll ? Instant.EPOCH.plusNanos(Long.MAX_VALUE) : now.plus(MAX_CLOCK_SKEW),
+        isAll
+            ? Instant.EPOCH.plusNanos(Long.MAX_VALUE)
+            : until == null ? now.plus(MAX_CLOCK_SKEW) : until,
         Optional.ofNullable(service),
         limit == null ? Integer.MAX_VALUE : limit);
   }
@@ -152,9 +164,11 @@ public final class ExportCommand implements Callable<Integer> {
         throw invalid("--trace: \"" + id + "\" is not a trace id: up to 32 hexadecimal digits");
       }
     }
-    if (isAll
-        && (!traces.isEmpty() || spec.commandLine().getParseResult().hasMatchedOption("--since"))) {
-      throw invalid("--all cannot be combined with --since and --trace");
+    if (isAll && (!traces.isEmpty() || since != null || until != null)) {
+      throw invalid("--all cannot be combined with --since, --until and --trace");
+    }
+    if (since != null && until != null && !since.isBefore(until)) {
+      throw invalid("--since must be before --until");
     }
     if (!traces.isEmpty() && (service != null || limit != null)) {
       throw invalid("--trace cannot be combined with --service and --limit");

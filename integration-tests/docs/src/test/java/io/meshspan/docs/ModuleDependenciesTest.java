@@ -92,7 +92,9 @@ final class ModuleDependenciesTest {
   @Test
   void theServerDependsOnNoSystemAndNoTracingLibrary() {
     assertThat(ofMainCodeIn("server"))
-        .allMatch(each -> each.isTo("server", "conventions", "libraries/append-log"));
+        .allMatch(
+            each ->
+                each.isTo("server", "conventions", "libraries/append-log", "libraries/diagram"));
   }
 
   @Test

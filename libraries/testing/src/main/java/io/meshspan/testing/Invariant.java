@@ -2,6 +2,7 @@ package io.meshspan.testing;
 
 import static io.meshspan.testing.History.text;
 
+import io.meshspan.diagram.Violation;
 import io.meshspan.testing.History.Reading;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.sdk.trace.data.SpanData;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A comparison of one attribute between spans. A family's {@code satisfiesInvariants()} builds
@@ -148,7 +150,7 @@ public final class Invariant {
    *
    * @param onSkipped receives this invariant if no span has a value
    */
-  Optional<String> violationIn(History history, Consumer<Invariant> onSkipped) {
+  Optional<Failure> violationIn(History history, Consumer<Invariant> onSkipped) {
     Options options = new Options();
     changes.forEach(each -> each.accept(options));
 
@@ -176,9 +178,18 @@ public final class Invariant {
         .findFirst()
         .map(
             conflict ->
-                String.format(
-                        "The invariant %s is violated: %s %s", rule, attribute, type.violation)
-                    + Report.list(conflict, Reading::describe));
+                new Failure(
+                    String.format(
+                            "The invariant %s is violated: %s %s", rule, attribute, type.violation)
+                        + Report.list(conflict, Reading::describe),
+                    Optional.of(
+                        new Violation(
+                            conflict.stream()
+                                .map(it -> FailureFiles.idOf(it.span().getSpanContext()))
+                                .collect(Collectors.toSet()),
+                            attribute,
+                            options.per,
+                            options.group))));
   }
 
   private Reading read(SpanData each, Options options, History history) {

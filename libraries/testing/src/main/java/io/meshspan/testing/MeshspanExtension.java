@@ -167,7 +167,8 @@ public final class MeshspanExtension
   public void sometimes(String situation, Consumer<SpansAssert> assertion) {
     if (!"".equals(situations.get(situation))) {
       try {
-        assertion.accept(assertThat());
+        assertion.accept(
+            new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add, false)));
         situations.put(situation, "");
       } catch (AssertionError e) {
         String miss =
@@ -194,7 +195,7 @@ public final class MeshspanExtension
   /** Called by AssertJ's {@code assertThat(spans)}. */
   @Override
   public SpansAssert assertThat() {
-    return new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add));
+    return new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add, true));
   }
 
   @Override

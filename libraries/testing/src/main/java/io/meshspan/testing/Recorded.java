@@ -21,9 +21,13 @@ import java.util.function.UnaryOperator;
  * @param ended supplies the spans that have ended
  * @param limit the maximum time to wait; zero for none
  * @param isNew whether a notice has not been logged yet
+ * @param writesFiles whether a failure writes its diagram
  */
 record Recorded(
-    Supplier<? extends Collection<SpanData>> ended, Duration limit, Predicate<String> isNew) {
+    Supplier<? extends Collection<SpanData>> ended,
+    Duration limit,
+    Predicate<String> isNew,
+    boolean writesFiles) {
   private static final long INTERVAL_MILLIS = 5;
 
   /** The spans with this name that meet all conditions; at least one. */
@@ -58,7 +62,7 @@ record Recorded(
                   () ->
                       skipped.size() < invariants.size()
                           ? Optional.empty()
-                          : Optional.of(Report.nothingToCompare(all, skipped)));
+                          : Optional.of(new Failure(Report.nothingToCompare(all, skipped))));
         });
     if (!skipped.isEmpty() && isNew.test(Report.skipped(skipped))) {
       System.getLogger(Invariant.class.getName()).log(Level.INFO, Report.skipped(skipped));
@@ -81,21 +85,22 @@ record Recorded(
             all ->
                 Optional.of(matching.apply(all))
                     .filter(found -> !isEnough.test(found.size()))
-                    .map(found -> report.apply(all, found))));
+                    .map(found -> new Failure(report.apply(all, found)))));
   }
 
-  /** Returns the spans once they give no failure message. */
-  private List<SpanData> await(Function<List<SpanData>, Optional<String>> failure) {
+  /** Returns the spans once they give no failure. */
+  private List<SpanData> await(Function<List<SpanData>, Optional<Failure>> check) {
     long end = System.nanoTime() + limit.toNanos();
     while (true) {
       List<SpanData> all = now();
-      Optional<String> message = failure.apply(all);
-      if (message.isEmpty()) {
+      Optional<Failure> failure = check.apply(all);
+      if (failure.isEmpty()) {
         return all;
       }
       if (System.nanoTime() - end >= 0) {
         String waited = limit.isZero() ? "" : "\nWaited for " + limit.toMillis() + " ms.";
-        throw new AssertionError(message.get() + waited);
+        String files = writesFiles ? FailureFiles.write(all, failure.get()) : "";
+        throw new AssertionError(failure.get().message() + waited + files);
       }
       pause();
     }

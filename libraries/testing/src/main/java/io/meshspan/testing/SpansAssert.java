@@ -27,14 +27,15 @@ public final class SpansAssert extends FamilyAsserts {
    * @param ended supplies the ended spans; called repeatedly while waiting
    */
   public static SpansAssert of(Supplier<? extends Collection<SpanData>> ended) {
-    return new SpansAssert(new Recorded(ended, Duration.ZERO, any -> true));
+    return new SpansAssert(new Recorded(ended, Duration.ZERO, any -> true, true));
   }
 
   /**
    * Waits up to this time for each assertion to become true, for spans that end on other threads.
    */
   public SpansAssert within(Duration limit) {
-    return new SpansAssert(new Recorded(recorded.ended(), limit, recorded.isNew()));
+    return new SpansAssert(
+        new Recorded(recorded.ended(), limit, recorded.isNew(), recorded.writesFiles()));
   }
 
   /** Requires a span with this name. */

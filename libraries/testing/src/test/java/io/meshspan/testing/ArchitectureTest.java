@@ -21,6 +21,7 @@ final class ArchitectureTest {
               "java..",
               "io.meshspan.testing",
               "io.meshspan.api..",
+              "io.meshspan.diagram",
               "io.opentelemetry..",
               "org.junit.jupiter.api.extension",
               "org.assertj.core.api")

@@ -15,6 +15,7 @@ import io.meshspan.backend.api.jaeger.JaegerApi;
 import io.meshspan.backend.api.jaeger.v3.JaegerV3Api;
 import io.meshspan.backend.api.mcp.McpApi;
 import io.meshspan.backend.api.meshspan.ChangesApi;
+import io.meshspan.backend.api.meshspan.DiagramApi;
 import io.meshspan.backend.api.meshspan.LintApi;
 import io.meshspan.backend.api.meshspan.MeshspanApi;
 import io.meshspan.backend.api.meshspan.UserApi;
@@ -333,6 +334,7 @@ public final class Backend implements AutoCloseable {
     UserApi.mount(server, config.access().signOn().flatMap(SignOn::logoutUrl));
     new TimelineApi(diagnosis.source(), queries, clock).mount(server);
     new ChangesApi(queries, diagnosis.source(), diagnosisSettings, clock).mount(server);
+    new DiagramApi(queries, diagnosis.source(), diagnosisSettings, clock).mount(server);
     new McpApi(
             queries,
             diagnosis.source(),

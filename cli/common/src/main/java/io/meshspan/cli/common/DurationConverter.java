@@ -35,13 +35,6 @@ public class DurationConverter implements ITypeConverter<Duration> {
     }
   }
 
-  /** Parses time ranges such as {@code 90s}, {@code 24h} or {@code 7d}. */
-  public static final class Range extends DurationConverter {
-    public Range() {
-      super("[1-9][0-9]{0,5}[smhd]", "90s, 5m, 24h or 7d");
-    }
-  }
-
   /** Parses retention times such as {@code 90m}, {@code 36h} or {@code 14d}. */
   public static final class Retention extends DurationConverter {
     public Retention() {

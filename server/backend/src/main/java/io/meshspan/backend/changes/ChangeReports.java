@@ -205,7 +205,10 @@ public record ChangeReports(
     return new Focus(words, facts, since);
   }
 
-  private void requireStored(MeshId mesh) {
+  /**
+   * @throws NotFoundException if the cluster has no spans at any time
+   */
+  public void requireStored(MeshId mesh) {
     Meshes stored = Meshes.of(queries, TimeRange.ALWAYS);
     if (!stored.isPartial()) {
       require("cluster", mesh.name(), stored.sorted().stream().map(MeshId::name).toList());

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.incident.IncidentFields;
 import io.meshspan.log.text.Secrets;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.query.changes.ChangeReport;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,6 +41,15 @@ public record Changes(
       Name the deepest cause that the data supports. If it shows where the problem is but not why, \
       say that. Do not guess: if no line bears on the problem, answer "Root cause: unknown".
       """;
+
+  /** Takes {@code prompt}, {@code summary} or {@code text}. */
+  public String text(String format, ZoneId zone) {
+    return switch (format) {
+      case "prompt" -> prompt();
+      case "summary" -> report.summaryText(zone);
+      default -> report.text(zone);
+    };
+  }
 
   /**
    * What a language model gets. Like an alert, it lacks secrets and the texts of OTLP log records.

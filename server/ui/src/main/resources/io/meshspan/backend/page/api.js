@@ -14,7 +14,7 @@ import {offerSignIn, warn} from './parts/store-warnings.js';
 /**
  * @typedef {'sums' | 'spans' | 'rates' | 'nodes' | 'replication' | 'rings' | 'groups' | 'consumers' | 'topics' | 'meshes'
  *   | 'calls' | 'service-map' | 'service' | 'findings' | 'completion' | 'node' | 'flame-graph' | 'verdict' | 'names'
- *   | 'topic' | 'senders' | 'changes' | 'state'} Route
+ *   | 'topic' | 'senders' | 'changes' | 'diagram' | 'state'} Route
  */
 
 /** Why a request failed, in words for the reader of the page. */
@@ -120,6 +120,9 @@ export async function trace(id, signal) {
   const answer = await sourceOf(id)(traceRequest(id), signal);
   return {...answer, spans: answer.spans.map((/** @type {any} */ span) => expanded(span, answer.sources[span.source]))};
 }
+
+/** @param {string} id @param {AbortSignal} [signal] */
+export const traceDiagram = (id, signal) => sourceOf(id)(`/api/meshspan/traces/${encodeURIComponent(id)}/diagram`, signal);
 
 /** @type {readonly any[]} */
 const NONE = Object.freeze([]);

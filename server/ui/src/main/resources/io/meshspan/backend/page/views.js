@@ -38,6 +38,7 @@ export const VIEWS = Object.freeze([
   {path: '/trace/:id', title: 'Trace', parent: '/traces', load: () => import('./traces/trace-view.js')},
   {path: '/service', title: 'Service', parent: '/services', load: () => import('./services/service-view.js')},
   {path: '/node', title: 'Node', parent: '/', load: () => import('./nodes/node-view.js')},
+  {path: '/diagram', title: 'Messages', parent: '/protocols/:id', load: () => import('./diagram/diagram-view.js')},
   {path: '/compare', title: 'Compare', parent: '/traces', load: () => import('./traces/compare-view.js')},
 ]);
 

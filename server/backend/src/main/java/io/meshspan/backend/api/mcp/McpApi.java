@@ -71,6 +71,7 @@ public final class McpApi {
         Stream.of(
                 new MeshTools(diagnosis, suggestions, settings, silences, pageUrl).tools(),
                 new ChangesTool(diagnosis, settings).tools(),
+                new DiagramTool(diagnosis, settings).tools(),
                 new ServiceTools(diagnosis).tools(),
                 FlameGraphTool.tools(),
                 ReplicationTool.tools(),

@@ -52,12 +52,9 @@ public record ChangesApi(
     Changes changes = read(parameters, reports, now);
     OptionalLong incident = parameters.integer("incident");
     String note = incident.isPresent() ? reports.noteOn(incident.getAsLong()) : "";
-    return switch (format) {
-      case "json" -> MeshspanResponse.of(request, json -> ViewJson.write(changes, json));
-      case "text" -> ResponseBody.text(note + changes.report().text(zone));
-      case "summary" -> ResponseBody.text(note + changes.report().summaryText(zone));
-      default -> ResponseBody.text(changes.prompt());
-    };
+    return format.equals("json")
+        ? MeshspanResponse.of(request, json -> ViewJson.write(changes, json))
+        : ResponseBody.text((format.equals("prompt") ? "" : note) + changes.text(format, zone));
   }
 
   private Changes read(QueryParameters parameters, ChangeReports reports, Instant now) {
@@ -77,7 +74,7 @@ public record ChangesApi(
     return reports.ofIncident(incident.getAsLong(), service);
   }
 
-  private static ZoneId zoneOf(String name) {
+  static ZoneId zoneOf(String name) {
     try {
       return ZoneId.of(name);
     } catch (DateTimeException e) {

@@ -8,9 +8,11 @@ import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
+import io.meshspan.backend.diagram.Diagrams;
 import io.meshspan.backend.file.SpanFile;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.diagnosis.finding.Finding;
+import io.meshspan.diagram.DiagramFormat;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.TraceReader;
@@ -26,6 +28,7 @@ import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,6 +70,7 @@ final class TraceApi {
     mount(server, "heatmap", TraceApi::heatmap);
     mount(server, "differences", TraceApi::differences);
     mount(server, "traces/{id}", this::trace);
+    mount(server, "traces/{id}/diagram", TraceApi::diagram);
     mount(server, "compare", TraceApi::compare);
   }
 
@@ -147,6 +151,18 @@ final class TraceApi {
           Trace whole = addsReplications ? LinkedReplications.addTo(trace, queries) : trace;
           new MeshspanTraceJson(whole, queries, findings.get(), isCompact).write(json);
         });
+  }
+
+  private static void diagram(ViewRequest request, JsonGenerator json) throws IOException {
+    QueryService queries = request.allMeshes();
+    read(
+        queries,
+        request.http().traceId(NO_TRACE_ID),
+        trace ->
+            json.writeRawValue(
+                DiagramFormat.JSON.write(
+                    Diagrams.ofTrace(queries, LinkedReplications.addTo(trace, queries)),
+                    ZoneOffset.UTC)));
   }
 
   record Comparison(@JsonUnwrapped TraceComparison traces, Optional<Baseline> baseline) {}

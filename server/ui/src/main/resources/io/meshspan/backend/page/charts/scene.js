@@ -6,7 +6,7 @@ import {cut, font} from '../draw/palette.js';
  * @typedef {{x: number, y: number, width: number, height: number, colour: string, alpha?: number}} Box
  * @typedef {Box & {row: number, label: string, href: string, glyph?: string, isRound?: boolean, isHollow?:
  *   boolean}} Mark
- * @typedef {{points: number[][], colour: string, dash?: number[], width?: number, hasArrow?: boolean}} Line
+ * @typedef {{points: number[][], colour: string, dash?: number[], width?: number}} Line
  * @typedef {{x: number, y: number, text: string, colour: string, width?: number, align?: CanvasTextAlign, isBold?:
  *   boolean}} Text
  * @typedef {object} Scene its parts are in the order of drawing
@@ -66,7 +66,7 @@ function fill(context, {x, y, width, height, colour, alpha = 1, isRound, isHollo
 }
 
 /** @param {CanvasRenderingContext2D} context @param {Line} line @param {Record<string, string>} colours */
-function stroke(context, {points, colour, dash = [], width = 1, hasArrow}, colours) {
+function stroke(context, {points, colour, dash = [], width = 1}, colours) {
   context.strokeStyle = context.fillStyle = colours[colour];
   context.lineWidth = width;
   context.setLineDash(dash);
@@ -74,11 +74,4 @@ function stroke(context, {points, colour, dash = [], width = 1, hasArrow}, colou
   for (const [x, y] of points) context.lineTo(x, y);
   context.stroke();
   context.setLineDash([]);
-  if (!hasArrow) return;
-  const [[fromX, fromY], [x, y]] = points.slice(-2);
-  const angle = Math.atan2(y - fromY, x - fromX);
-  context.beginPath();
-  context.moveTo(x, y);
-  for (const turn of [0.42, -0.42]) context.lineTo(x - 8 * Math.cos(angle + turn), y - 8 * Math.sin(angle + turn));
-  context.fill();
 }

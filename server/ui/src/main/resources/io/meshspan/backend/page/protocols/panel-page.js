@@ -41,6 +41,7 @@ import {pageStyles} from './page-styles.js';
  * @property {string} path @property {Record<string, string>} parameters its own in the URL, with their defaults
  * @property {(state: any) => string} title @property {[title: string, path: string]} [parent]
  * @property {Part[]} parts the first is the main one
+ * @property {(state: any) => unknown} [link] beside its title
  * @property {(state: any, write: (change: Record<string, string>) => void) => unknown} [filter] its field, or the
  *   placeholder of a plain one
  * @property {(finding: Finding, items: any, selection: any) => boolean} concerns
@@ -210,7 +211,7 @@ class PanelPage extends LitElement {
           <h1><bdi>${page.title(state)}</bdi></h1>
           ${only?.label && !other ? badge(...only.label) : ''}
         </div>
-        ${this.filterField()}
+        ${page.link?.(state)} ${this.filterField()}
         <mesh-chooser .state=${state} @state-change=${detail(change => this.write(change))}></mesh-chooser>
         <time-range
           .time=${state}

@@ -75,6 +75,8 @@ function pageOf(family) {
       },
     ],
     filter: isRing ? undefined : filterField,
+    link: ({filter, range, from, to, mesh}) =>
+      html`<a href=${pathTo('/diagram', {family, filter, range, from, to, mesh})}>Message diagram</a>`,
     // A crash or a partition concerns a family only in a cluster that has its spans in the range.
     concerns: (finding, items, {registry}) =>
       concerns(finding, family, registry) &&

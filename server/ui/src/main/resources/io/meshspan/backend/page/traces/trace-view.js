@@ -15,7 +15,6 @@ import {crossings, find, isInstant, readTrace} from '../model/trace.js';
 import {missingParents} from './missing-parents.js';
 import {Pauses} from './pauses.js';
 import {sendNotice} from './sends.js';
-import {spaceTime} from './space-time.js';
 import {toggle, toggleStyles} from './toggle.js';
 import {stallNotice, unfinishedNotice} from './trace-notices.js';
 import {logsOf} from './trace-tables.js';
@@ -43,7 +42,7 @@ class TraceView extends LitElement {
     .tools input { width: 200px; } .tools select { max-width: 200px; }
     .overlaps { line-height: 24px; } .overlaps a { color: inherit; font-weight: 600; text-decoration: underline; }
     .send { font-size: var(--small); overflow-wrap: anywhere; } .send a { text-decoration: underline; }
-    .lanes { padding: var(--s4) var(--s3); min-width: 0; }
+    .lanes { padding: var(--s4) var(--s3); min-width: 0; } message-diagram { max-height: 80vh; }
     .split { background: var(--panel); display: grid; grid-template-columns: minmax(0, 1fr); }
     .split.chosen { grid-template-columns: minmax(0, 1fr) minmax(320px, 400px); }
     .split.chosen trace-waterfall { border-right: 1px solid var(--line); }
@@ -70,6 +69,9 @@ class TraceView extends LitElement {
     /** The answer whose incidents are loaded. @type {unknown} */
     this.incidentsOf = undefined;
     this.incidents = new Loader(this, signal => this.loadIncidents(signal));
+    this.diagram = new Loader(this, async signal => (await Promise.all([api.traceDiagram(this.traceId, signal), import('../diagram/message-diagram.js')]))[0]);
+    /** The trace whose diagram is loaded. */
+    this.diagramOf = '';
     new Shortcuts(this, 'Trace', [
       ['Next, previous error', {e: () => this.cycle(this.trace?.errors, 1), E: () => this.cycle(this.trace?.errors, -1)}],
       ['Next, previous hop to another node', {h: () => this.cycle(this.loader.value?.hops, 1), H: () => this.cycle(this.loader.value?.hops, -1)}],
@@ -90,6 +92,10 @@ class TraceView extends LitElement {
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
     if (changed.has('traceId')) this.loader.restart();
+    if (this.state.view === 'nodes' && this.diagramOf !== this.traceId) {
+      this.diagramOf = this.traceId;
+      this.diagram.restart();
+    }
     if (this.loader.value !== this.incidentsOf) {
       this.incidentsOf = this.loader.value;
       this.incidents.clear();
@@ -211,11 +217,12 @@ class TraceView extends LitElement {
 
   /** Null for the waterfall and its table. @param {Trace} trace */
   otherView(trace) {
-    const {view: shape, find: text, zoom} = this.state;
+    const {view: shape, find: text} = this.state;
     const pathOf = (/** @type {number} */ row) => tracePath(this.traceId, {...this.state, span: trace.spans[row].spanId}, DEFAULTS);
     if (shape === 'nodes') {
-      return html`<div class="lanes" @select-time=${detail(([from, to]) => this.write({zoom: `${Math.floor(from)}-${Math.ceil(to)}`}, 'push'))}>
-        ${trace.pauses?.list()}${spaceTime(trace, zoom, pathOf)}</div>`;
+      const pathOfRow = (/** @type {import('../diagram/message-diagram.js').Row} */ row) => tracePath(this.traceId, {...this.state, span: row.spanId}, DEFAULTS);
+      return html`<div class="lanes">${trace.pauses?.list()}
+        ${this.diagram.render('Ordering the messages', diagram => html`<message-diagram .pathOf=${pathOfRow} .diagram=${diagram}></message-diagram>`)}</div>`;
     }
     if (!TABLES.includes(shape)) return null;
     const rows = text.trim() ? this.found : this.withinRoot([...trace.spans.keys()]);
@@ -228,7 +235,7 @@ class TraceView extends LitElement {
     const logs = sum(trace.spans, span => logsOf(span).length);
     /** @type {import('./toggle.js').Choice[]} */
     const views = [['bars', 'Waterfall', 'The spans as bars'], ['table', 'Table', 'The spans as a table (v)'],
-      ['nodes', 'Space-time', 'A lane for each node, with messages as arrows (x)'], ['operations', 'By operation', 'The time of each operation'],
+      ['nodes', 'Messages', 'A lane for each node, with messages as arrows (x)'], ['operations', 'By operation', 'The time of each operation'],
       ['logs', `Logs ${count(logs)}`, 'The logs, exceptions and events of all spans']];
     const offered = views.filter(([name]) => !(hasNoBars && ['bars', 'operations'].includes(name)) && (name !== 'logs' || logs > 0));
     const isWaterfall = shape !== 'nodes' && !TABLES.includes(shape);

@@ -1,0 +1,152 @@
+package io.meshspan.diagram;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Describes spans by the few attributes that tell them apart. */
+final class Labels {
+  private static final Pattern TYPED =
+      Pattern.compile("(?!runtime\\.)[a-z][a-z\\d_]*\\.[a-z][a-z\\d_.]*");
+  private static final Pattern IGNORED =
+      Pattern.compile(
+          "(thread|code|error|otel|runtime|meshspan)\\..*|.*(stacktrace|message\\.id|message\\.type|\\.size)");
+
+  /** Their values speak for themselves. */
+  private static final Pattern BARE = Pattern.compile(".*[._](outcome|role)");
+
+  private static final Pattern NUMBERS = Pattern.compile("[-\\d.,E\\[\\] ]+");
+  private static final Pattern OPAQUE = Pattern.compile("((?:0x|\\w+:)?[0-9a-f]{10})[0-9a-f-]{8,}");
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+  private static final int MIN_REPEATS = 4;
+  private static final int MAX_ATTRIBUTES = 6;
+  private static final int MAX_VALUE = 60;
+
+  private final Predicate<String> isCompared;
+
+  /** The node of each ID; "" if several nodes have it. */
+  private final Map<String, String> nodes = new HashMap<>();
+
+  private final Map<String, Integer> counts = new HashMap<>();
+
+  /** For each name of a span, the attributes that all those spans have with one value. */
+  private final Map<String, Map<String, String>> constants = new HashMap<>();
+
+  /** Per key: the regular expressions would take most of a large diagram's time. */
+  private final Map<String, String> words = new HashMap<>();
+
+  Labels(Collection<DiagramSpan> spans, Predicate<String> isCompared) {
+    this.isCompared = isCompared;
+    for (DiagramSpan span : spans) {
+      for (String key : DiagramSpan.NODE_KEYS) {
+        nodes.merge(
+            span.attributes().getOrDefault(key, span.node()),
+            span.node(),
+            (a, b) -> a.equals(b) ? a : "");
+      }
+      counts.merge(span.name(), 1, Integer::sum);
+      constants
+          .computeIfAbsent(span.name(), any -> new HashMap<>(span.attributes()))
+          .entrySet()
+          .retainAll(span.attributes().entrySet());
+    }
+  }
+
+  /** Whether this is the name of a protocol's span or event, such as {@code raft.commit}. */
+  static boolean isTyped(String name) {
+    return TYPED.matcher(name).matches();
+  }
+
+  static boolean isNumeric(String value) {
+    return NUMBERS.matcher(value).matches();
+  }
+
+  /** The node that an attribute names; "" for none. */
+  String nodeOf(String key, String value) {
+    return key.endsWith(".id") || key.endsWith(".peer") || !isNumeric(value)
+        ? nodes.getOrDefault(value, "")
+        : "";
+  }
+
+  /** Another node that the attributes name. The next hop counts before the destination. */
+  Optional<String> peerOf(
+      DiagramSpan span, Map<String, String> attributes, Predicate<String> keys) {
+    return new TreeMap<>(attributes)
+        .descendingMap().entrySet().stream()
+            .filter(it -> keys.test(it.getKey()))
+            .map(it -> nodeOf(it.getKey(), it.getValue()))
+            .filter(it -> !it.isEmpty() && !it.equals(span.node()))
+            .findFirst();
+  }
+
+  /** A message's type, or the name without its family. */
+  static String kindOf(String name, Map<String, String> attributes) {
+    String words =
+        isTyped(name)
+            ? name.substring(name.indexOf('.') + 1).replace('_', ' ').replace('.', ' ')
+            : name;
+    return line(attributes.getOrDefault("mesh.message.type", words), 2 * MAX_VALUE);
+  }
+
+  /** For example {@code won, term 4}. It leaves out attributes that only name these nodes. */
+  String describe(String name, Map<String, String> attributes, Set<String> obvious) {
+    List<String> parts = new ArrayList<>();
+    Set<String> constant =
+        counts.getOrDefault(name, 0) < MIN_REPEATS ? Set.of() : constants.get(name).keySet();
+    int compared = 0;
+    for (var each : new TreeMap<>(isTyped(name) ? attributes : Map.of()).entrySet()) {
+      String key = each.getKey();
+      String label = words.computeIfAbsent(key, Labels::labelOf);
+      String node = nodeOf(key, each.getValue());
+      String part =
+          (label + " " + (node.isEmpty() ? valueOf(each.getValue()) : line(node, MAX_VALUE)))
+              .strip();
+      if (isCompared.test(key) || label.isEmpty()) {
+        parts.add(label.isEmpty() ? 0 : compared, part);
+        compared++;
+      } else if (!label.equals("-")
+          && !obvious.contains(node)
+          && !DiagramSpan.NODE_KEYS.contains(key)
+          && (!constant.contains(key) || isNumeric(each.getValue()))) {
+        parts.add(part);
+      }
+    }
+    return String.join(", ", parts.subList(0, Math.min(parts.size(), MAX_ATTRIBUTES)));
+  }
+
+  /** Returns "-" for an attribute that is not shown. */
+  private static String labelOf(String key) {
+    if (IGNORED.matcher(key).matches()) {
+      return "-";
+    }
+    String own = key.substring(key.indexOf('.') + 1).replaceFirst("\\.id$", "");
+    return BARE.matcher(key).matches()
+        ? ""
+        : line(own.replace('.', ' ').replace('_', ' '), MAX_VALUE);
+  }
+
+  private static String valueOf(String value) {
+    return line(value.length() < 18 ? value : OPAQUE.matcher(value).replaceAll("$1…"), MAX_VALUE);
+  }
+
+  /** Users' text on one line, without control characters. */
+  static String line(String text, int limit) {
+    boolean isLong = text.codePointCount(0, text.length()) > limit;
+    String start = isLong ? text.substring(0, text.offsetByCodePoints(0, limit)) + "…" : text;
+    return UNPRINTABLE.matcher(start).replaceAll(" ");
+  }
+
+  static String duration(long nanos) {
+    return nanos >= 1e9
+        ? String.format(Locale.ROOT, "%.1f s", nanos / 1e9)
+        : String.format(Locale.ROOT, nanos >= 1e7 ? "%.0f ms" : "%.1f ms", nanos / 1e6);
+  }
+}

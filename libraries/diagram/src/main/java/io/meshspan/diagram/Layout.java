@@ -1,0 +1,245 @@
+package io.meshspan.diagram;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.groupingBy;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Orders the steps of all nodes, fits them into the limit, and gives them lanes. */
+final class Layout {
+  /** Equal rows are folded if there are this many while their nodes keep their states. */
+  private static final int MIN_FOLDED = 3;
+
+  private static final int MAX_LANES = 40;
+  private static final int MAX_KINDS = 6;
+
+  /** So that node-2 comes before node-10. */
+  private static final Comparator<String> BY_NAME =
+      comparing((String it) -> it.replaceAll("\\d+", "0"))
+          .thenComparing(String::length)
+          .thenComparing(it -> it);
+
+  private final Diagram.Request request;
+  private final Map<DiagramSpan.Id, DiagramSpan> spans = new LinkedHashMap<>();
+  private final List<Step> steps = new ArrayList<>();
+  private final List<String> notes;
+
+  Layout(Collection<DiagramSpan> all, Diagram.Request request) {
+    this.request = request;
+    notes = new ArrayList<>(request.notes());
+    all.stream()
+        .sorted(Comparator.comparingLong(DiagramSpan::start).thenComparing(it -> it.id().span()))
+        .forEach(it -> spans.putIfAbsent(it.id(), it));
+    Predicate<String> isCompared =
+        key -> request.violation().filter(it -> it.compares(key)).isPresent();
+    Predicate<DiagramSpan> isConflict =
+        span -> request.violation().filter(it -> it.spans().contains(span.id())).isPresent();
+    Labels labels = new Labels(spans.values(), isCompared);
+    long end = spans.values().stream().mapToLong(DiagramSpan::start).max().orElse(0);
+    Clocks clocks = new Clocks(spans);
+    spans.values().stream()
+        .collect(groupingBy(DiagramSpan::node, TreeMap::new, Collectors.toList()))
+        .forEach(
+            (node, own) ->
+                steps.addAll(
+                    new NodeSteps(labels, isCompared)
+                        .of(own, isConflict, end - clocks.lagOf(node))));
+    Steps messages = new Steps(spans, labels, request.isComplete());
+    spans.values().stream()
+        .filter(it -> !DiagramSpan.isStatus(it.name()) && !DiagramSpan.isLifecycle(it.name()))
+        .forEach(it -> messages.of(it, isConflict.test(it)).forEach(steps::add));
+    Set<DiagramSpan.Id> marked = new HashSet<>();
+    for (Step each : steps) {
+      clocks.correct(each);
+      each.isConflict =
+          each.type != Diagram.Type.LIFECYCLE
+              && isConflict.test(each.span)
+              && marked.add(each.span.id());
+    }
+    steps.sort(Comparator.comparingLong(it -> it.at));
+    notes.addAll(clocks.notes());
+  }
+
+  Diagram diagram() {
+    List<Step> shown = steps.stream().anyMatch(it -> it.isConflict) ? ofViolation() : ofRange();
+    List<String> nodes =
+        shown.stream()
+            .flatMap(it -> Stream.of(it.from, it.to))
+            .filter(it -> !it.isEmpty())
+            .distinct()
+            .toList();
+    if (nodes.size() > MAX_LANES) {
+      notes.add("Only the first %d of %d nodes are shown.".formatted(MAX_LANES, nodes.size()));
+      Set<String> others = Set.copyOf(nodes.subList(MAX_LANES, nodes.size()));
+      shown =
+          shown.stream()
+              .filter(it -> !others.contains(it.from) && !others.contains(it.to))
+              .toList();
+    }
+    List<String> lanes = nodes.stream().limit(MAX_LANES).sorted(BY_NAME).toList();
+    List<Diagram.Row> rows = new ArrayList<>();
+    for (Step each : shown) {
+      int sentAfter = rows.size() - 1;
+      while (sentAfter >= 0 && rows.get(sentAfter).at() > each.sentAt) {
+        sentAfter--;
+      }
+      rows.add(
+          new Diagram.Row(
+              each.type,
+              each.at,
+              lanes.indexOf(each.from),
+              lanes.indexOf(each.to),
+              sentAfter,
+              each.at - each.sentAt,
+              each.kind,
+              each.text,
+              each.count,
+              each.type != Diagram.Type.LIFECYCLE && each.span.error().isPresent(),
+              each.isConflict,
+              each.span.id()));
+    }
+    List<Step> before = shown.isEmpty() ? List.of() : steps.subList(0, steps.indexOf(shown.get(0)));
+    return new Diagram(
+        Labels.line(request.title(), 600),
+        lanes.stream()
+            .map(it -> new Diagram.Lane(Labels.line(it, 80), stateOf(it, before)))
+            .toList(),
+        rows,
+        notes);
+  }
+
+  /** The latest state of each kind that has rows, or that is asked for. */
+  private String stateOf(String node, List<Step> before) {
+    Map<String, String> byKind = new TreeMap<>();
+    Set<String> families =
+        steps.stream()
+            .filter(it -> it.isConflict)
+            .map(it -> it.span.family())
+            .collect(Collectors.toSet());
+    before.stream()
+        .filter(it -> it.type == Diagram.Type.STATE && it.from.equals(node))
+        .filter(
+            it ->
+                families.isEmpty()
+                    ? request.isWanted().test(it.span)
+                    : families.contains(it.span.family())
+                        || request
+                            .violation()
+                            .orElseThrow()
+                            .attribute()
+                            .startsWith(it.span.family() + "."))
+        .forEach(it -> byKind.put(it.kind, it.text));
+    return String.join("; ", byKind.values());
+  }
+
+  private List<Step> ofViolation() {
+    List<Step> ranked = new Relevance(request.violation().orElseThrow(), steps, spans).rank(steps);
+    Set<Step> related = new HashSet<>(ranked);
+    Set<Step> folded = new HashSet<>(fold(steps.stream().filter(related::contains).toList()));
+    Set<Step> kept =
+        ranked.stream()
+            .filter(folded::contains)
+            .limit(request.maxRows())
+            .collect(Collectors.toSet());
+    List<Step> shown = steps.stream().filter(kept::contains).toList();
+    long others =
+        steps.stream()
+                .filter(it -> it.at >= shown.get(0).at && it.at <= shown.get(shown.size() - 1).at)
+                .count()
+            - shown.stream().mapToInt(it -> it.count).sum();
+    if (others > 0) {
+      notes.add(
+          String.format(
+              Locale.ROOT,
+              "Left out: %,d rows of this time that are less related to the conflict.",
+              others));
+    }
+    return shown;
+  }
+
+  /** Beyond the limit it leaves out the most frequent kinds, and then the end. */
+  private List<Step> ofRange() {
+    Predicate<Step> isWanted =
+        it -> request.isWanted().test(it.span) || request.isWanted().test(it.sender);
+    List<Step> inRange =
+        steps.stream().filter(it -> it.at >= request.start() && it.at <= request.end()).toList();
+    Set<String> nodes =
+        steps.stream().filter(isWanted).map(it -> it.span.node()).collect(Collectors.toSet());
+    List<Step> shown =
+        fold(
+            inRange.stream()
+                .filter(
+                    it ->
+                        isWanted.test(it)
+                            || (it.type == Diagram.Type.LIFECYCLE && nodes.contains(it.from)))
+                .toList());
+    List<List<Step>> kinds =
+        new ArrayList<>(
+            shown.stream()
+                .collect(groupingBy(it -> it.kind, TreeMap::new, Collectors.toList()))
+                .values());
+    kinds.sort(comparing((List<Step> it) -> it.get(0).isContext()).thenComparing(it -> -it.size()));
+    List<String> omitted = new ArrayList<>();
+    for (List<Step> kind : kinds.subList(0, Math.max(0, kinds.size() - 1))) {
+      if (shown.size() > request.maxRows()
+          && !kind.get(0).isContext()
+          && kind.size() > request.maxRows() / 5) {
+        shown.removeIf(it -> it.kind.equals(kind.get(0).kind));
+        omitted.add(String.format(Locale.ROOT, "%s (%,d)", kind.get(0).kind, kind.size()));
+      }
+    }
+    if (!omitted.isEmpty()) {
+      notes.add(
+          "Left out, because they are too many: "
+              + omitted.stream().limit(MAX_KINDS).collect(Collectors.joining(", "))
+              + (omitted.size() > MAX_KINDS ? ", and other kinds." : "."));
+    }
+    if (shown.size() > request.maxRows()) {
+      notes.add(
+          String.format(
+              Locale.ROOT,
+              "Cut: %,d later rows. Choose a shorter time.",
+              shown.size() - request.maxRows()));
+    }
+    return shown.subList(0, Math.min(shown.size(), request.maxRows()));
+  }
+
+  /** Heartbeats and retries become their first row. */
+  private static List<Step> fold(List<Step> all) {
+    Map<List<Object>, List<Step>> equal = new HashMap<>();
+    Map<String, Integer> periods = new HashMap<>();
+    for (Step each : all) {
+      // A lost message is no news to its receiver.
+      periods.merge(each.from, each.isContext() || each.isConflict ? 1 : 0, Integer::sum);
+      int period =
+          periods.get(each.from)
+              + (each.type == Diagram.Type.MESSAGE ? periods.getOrDefault(each.to, 0) : 0);
+      String text = each.text.replaceFirst(" \\(for [^()]*\\)$", "");
+      equal
+          .computeIfAbsent(
+              List.of(period, each.isConflict, each.type, each.from, each.to, text),
+              any -> new ArrayList<>())
+          .add(each);
+    }
+    for (List<Step> same : equal.values()) {
+      if (same.size() >= MIN_FOLDED) {
+        same.forEach(it -> it.count = 0);
+        same.get(0).count = same.size();
+      }
+    }
+    return all.stream().filter(it -> it.count > 0).collect(Collectors.toCollection(ArrayList::new));
+  }
+}

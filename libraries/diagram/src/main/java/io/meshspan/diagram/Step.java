@@ -1,0 +1,41 @@
+package io.meshspan.diagram;
+
+/** A row before it is selected and ordered. Compared by identity. */
+final class Step {
+  final DiagramSpan span;
+
+  /** The span that has sent its message; its own span otherwise. */
+  DiagramSpan sender;
+
+  Diagram.Type type;
+  String kind;
+  String text;
+
+  /** Both are its node, unless it is a message. {@code to} is "" if the receiver is unknown. */
+  String from;
+
+  String to;
+
+  /** By the clock of its span's node, until {@link Clocks} corrects it. */
+  long at;
+
+  long sentAt;
+  int count = 1;
+  boolean isConflict;
+
+  Step(DiagramSpan span, Diagram.Type type, String kind, String text) {
+    this.span = span;
+    this.type = type;
+    this.kind = kind;
+    this.text = text;
+    sender = span;
+    from = span.node();
+    to = from;
+    at = span.start();
+  }
+
+  /** Whether it shows how a node is, rather than what it does. */
+  boolean isContext() {
+    return type == Diagram.Type.STATE || type == Diagram.Type.LIFECYCLE;
+  }
+}
