@@ -91,10 +91,12 @@ final class IncidentText {
                   + suggestion.path("sentence").asText()));
     }
     row("Runbook", List.of(text("runbook")));
+    String ofIncident = " --incident " + text("incident") + (link.isEmpty() ? " FILE..." : "");
     if (root.path("symptomOnly").asBoolean()) {
-      String command =
-          "changes --incident " + text("incident") + (link.isEmpty() ? " FILE..." : "");
-      row("Changes", List.of("$ " + ProgramName.commandLine(command)));
+      row("Changes", List.of("$ " + ProgramName.commandLine("changes" + ofIncident)));
+    }
+    if (root.path("hasDiagram").asBoolean()) {
+      row("Diagram", List.of("$ " + ProgramName.commandLine("diagram" + ofIncident)));
     }
     if (!root.path("acceptable").isEmpty()) {
       row(

@@ -67,6 +67,7 @@ final class ExportCommandTest {
           .startsWith(TRACES + " traces");
       assertThat(new JsonMapper().readTree(file().toFile()).path("data")).hasSize(TRACES);
       assertThat(export(page, "--since", "4d").text()).startsWith(TRACES - 2 + " traces");
+      assertThat(export(page, "--since", "999999d", "--until", "4d").text()).startsWith("1 trace ");
       assertThat(export(page, "--since", "999999d").text()).startsWith(TRACES - 1 + " traces");
     }
   }

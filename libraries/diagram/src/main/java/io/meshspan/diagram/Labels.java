@@ -23,10 +23,15 @@ final class Labels {
   /** Their values speak for themselves. */
   private static final Pattern BARE = Pattern.compile(".*[._](outcome|role)");
 
+  /** These are shown even if all spans have the same value. */
+  private static final Pattern TELLING =
+      Pattern.compile(".*\\.(state|reason|(peer|leader|follower|candidate|coordinator)\\.id)");
+
   private static final Pattern NUMBERS = Pattern.compile("[-\\d.,E\\[\\] ]+");
   private static final Pattern OPAQUE = Pattern.compile("((?:0x|\\w+:)?[0-9a-f]{10})[0-9a-f-]{8,}");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
   private static final int MIN_REPEATS = 4;
+  private static final int VARIES = Integer.MIN_VALUE;
   private static final int MAX_ATTRIBUTES = 6;
   private static final int MAX_VALUE = 60;
 
@@ -35,16 +40,15 @@ final class Labels {
   /** The node of each ID; "" if several nodes have it. */
   private final Map<String, String> nodes = new HashMap<>();
 
-  private final Map<String, Integer> counts = new HashMap<>();
+  /** For each key, how many spans have it; {@link #VARIES} once they differ in it. */
+  private final Map<String, Integer> repeats = new HashMap<>();
 
-  /** For each name of a span, the attributes that all those spans have with one value. */
-  private final Map<String, Map<String, String>> constants = new HashMap<>();
-
-  /** Per key: the regular expressions would take most of a large diagram's time. */
-  private final Map<String, String> words = new HashMap<>();
+  /** By span name and key: the regular expressions would take most of a large diagram's time. */
+  private final Map<List<String>, String> words = new HashMap<>();
 
   Labels(Collection<DiagramSpan> spans, Predicate<String> isCompared) {
     this.isCompared = isCompared;
+    Map<String, String> firsts = new HashMap<>();
     for (DiagramSpan span : spans) {
       for (String key : DiagramSpan.NODE_KEYS) {
         nodes.merge(
@@ -52,11 +56,15 @@ final class Labels {
             span.node(),
             (a, b) -> a.equals(b) ? a : "");
       }
-      counts.merge(span.name(), 1, Integer::sum);
-      constants
-          .computeIfAbsent(span.name(), any -> new HashMap<>(span.attributes()))
-          .entrySet()
-          .retainAll(span.attributes().entrySet());
+      span.attributes()
+          .forEach(
+              (key, value) -> {
+                boolean isSame = firsts.computeIfAbsent(key, any -> value).equals(value);
+                repeats.merge(
+                    key,
+                    isSame ? 1 : VARIES,
+                    (old, next) -> old < 0 || next < 0 ? VARIES : old + 1);
+              });
     }
   }
 
@@ -99,12 +107,10 @@ final class Labels {
   /** For example {@code won, term 4}. It leaves out attributes that only name these nodes. */
   String describe(String name, Map<String, String> attributes, Set<String> obvious) {
     List<String> parts = new ArrayList<>();
-    Set<String> constant =
-        counts.getOrDefault(name, 0) < MIN_REPEATS ? Set.of() : constants.get(name).keySet();
     int compared = 0;
     for (var each : new TreeMap<>(isTyped(name) ? attributes : Map.of()).entrySet()) {
       String key = each.getKey();
-      String label = words.computeIfAbsent(key, Labels::labelOf);
+      String label = words.computeIfAbsent(List.of(name, key), any -> labelOf(name, key));
       String node = nodeOf(key, each.getValue());
       String part =
           (label + " " + (node.isEmpty() ? valueOf(each.getValue()) : line(node, MAX_VALUE)))
@@ -115,7 +121,9 @@ final class Labels {
       } else if (!label.equals("-")
           && !obvious.contains(node)
           && !DiagramSpan.NODE_KEYS.contains(key)
-          && (!constant.contains(key) || isNumeric(each.getValue()))) {
+          && (repeats.getOrDefault(key, 0) < MIN_REPEATS
+              || isNumeric(each.getValue())
+              || TELLING.matcher(key).matches())) {
         parts.add(part);
       }
     }
@@ -123,11 +131,19 @@ final class Labels {
   }
 
   /** Returns "-" for an attribute that is not shown. */
-  private static String labelOf(String key) {
+  private static String labelOf(String name, String key) {
     if (IGNORED.matcher(key).matches()) {
       return "-";
     }
     String own = key.substring(key.indexOf('.') + 1).replaceFirst("\\.id$", "");
+    // The link.state of a link_change is its state.
+    String first = own.substring(0, own.indexOf('.') + 1);
+    own =
+        !first.isEmpty()
+                && (name.replace('_', '.') + ".").contains("." + first)
+                && !own.endsWith(".index")
+            ? own.substring(first.length())
+            : own;
     return BARE.matcher(key).matches()
         ? ""
         : line(own.replace('.', ' ').replace('_', ' '), MAX_VALUE);

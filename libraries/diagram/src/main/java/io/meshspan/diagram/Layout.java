@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,8 +24,11 @@ final class Layout {
   /** Equal rows are folded if there are this many while their nodes keep their states. */
   private static final int MIN_FOLDED = 3;
 
+  private static final Pattern DURATION = Pattern.compile(" \\(for [^()]*\\)$");
+  private static final Pattern NUMBER =
+      Pattern.compile(DURATION + "|(?<= )[0-9a-fx.…]*\\d[0-9a-f.…]*(?=,| |$)");
+
   private static final int MAX_LANES = 40;
-  private static final int MAX_KINDS = 6;
 
   /** So that node-2 comes before node-10. */
   private static final Comparator<String> BY_NAME =
@@ -36,6 +40,7 @@ final class Layout {
   private final Map<DiagramSpan.Id, DiagramSpan> spans = new LinkedHashMap<>();
   private final List<Step> steps = new ArrayList<>();
   private final List<String> notes;
+  private final Labels labels;
 
   Layout(Collection<DiagramSpan> all, Diagram.Request request) {
     this.request = request;
@@ -47,7 +52,7 @@ final class Layout {
         key -> request.violation().filter(it -> it.compares(key)).isPresent();
     Predicate<DiagramSpan> isConflict =
         span -> request.violation().filter(it -> it.spans().contains(span.id())).isPresent();
-    Labels labels = new Labels(spans.values(), isCompared);
+    labels = new Labels(spans.values(), isCompared);
     long end = spans.values().stream().mapToLong(DiagramSpan::start).max().orElse(0);
     Clocks clocks = new Clocks(spans);
     spans.values().stream()
@@ -147,8 +152,18 @@ final class Layout {
 
   private List<Step> ofViolation() {
     List<Step> ranked = new Relevance(request.violation().orElseThrow(), steps, spans).rank(steps);
+    Map<String, String> shared = new TreeMap<>(ranked.get(0).span.attributes());
+    shared.keySet().retainAll(request.violation().orElseThrow().per());
+    if (!shared.isEmpty()) {
+      notes.add(
+          0,
+          "The conflicting rows have the same "
+              + labels.describe(ranked.get(0).span.name(), shared, Set.of())
+              + ".");
+    }
     Set<Step> related = new HashSet<>(ranked);
-    Set<Step> folded = new HashSet<>(fold(steps.stream().filter(related::contains).toList()));
+    Set<Step> folded =
+        new HashSet<>(fold(steps.stream().filter(related::contains).toList(), DURATION));
     Set<Step> kept =
         ranked.stream()
             .filter(folded::contains)
@@ -170,7 +185,7 @@ final class Layout {
     return shown;
   }
 
-  /** Beyond the limit it leaves out the most frequent kinds, and then the end. */
+  /** Beyond the limit it folds more, leaves out the most frequent kinds, and then the end. */
   private List<Step> ofRange() {
     Predicate<Step> isWanted =
         it -> request.isWanted().test(it.span) || request.isWanted().test(it.sender);
@@ -178,14 +193,20 @@ final class Layout {
         steps.stream().filter(it -> it.at >= request.start() && it.at <= request.end()).toList();
     Set<String> nodes =
         steps.stream().filter(isWanted).map(it -> it.span.node()).collect(Collectors.toSet());
-    List<Step> shown =
-        fold(
-            inRange.stream()
-                .filter(
-                    it ->
-                        isWanted.test(it)
-                            || (it.type == Diagram.Type.LIFECYCLE && nodes.contains(it.from)))
-                .toList());
+    List<Step> wanted =
+        inRange.stream()
+            .filter(
+                it ->
+                    isWanted.test(it)
+                        || ((it.type == Diagram.Type.LIFECYCLE
+                                || DiagramSpan.isLifecycle(it.span.name()))
+                            && nodes.contains(it.from)))
+            .toList();
+    List<Step> shown = fold(wanted, DURATION);
+    if (shown.size() > request.maxRows()) {
+      shown = fold(wanted, NUMBER);
+      notes.add("Rows that differ only in their numbers are folded into the first.");
+    }
     List<List<Step>> kinds =
         new ArrayList<>(
             shown.stream()
@@ -196,16 +217,13 @@ final class Layout {
     for (List<Step> kind : kinds.subList(0, Math.max(0, kinds.size() - 1))) {
       if (shown.size() > request.maxRows()
           && !kind.get(0).isContext()
-          && kind.size() > request.maxRows() / 5) {
+          && 4 * kind.size() > shown.size()) {
         shown.removeIf(it -> it.kind.equals(kind.get(0).kind));
         omitted.add(String.format(Locale.ROOT, "%s (%,d)", kind.get(0).kind, kind.size()));
       }
     }
     if (!omitted.isEmpty()) {
-      notes.add(
-          "Left out, because they are too many: "
-              + omitted.stream().limit(MAX_KINDS).collect(Collectors.joining(", "))
-              + (omitted.size() > MAX_KINDS ? ", and other kinds." : "."));
+      notes.add("Left out, because they are too many: " + String.join(", ", omitted) + ".");
     }
     if (shown.size() > request.maxRows()) {
       notes.add(
@@ -217,8 +235,8 @@ final class Layout {
     return shown.subList(0, Math.min(shown.size(), request.maxRows()));
   }
 
-  /** Heartbeats and retries become their first row. */
-  private static List<Step> fold(List<Step> all) {
+  /** Heartbeats and retries become their first row. Their texts may differ in the pattern. */
+  private static List<Step> fold(List<Step> all, Pattern ignored) {
     Map<List<Object>, List<Step>> equal = new HashMap<>();
     Map<String, Integer> periods = new HashMap<>();
     for (Step each : all) {
@@ -227,7 +245,8 @@ final class Layout {
       int period =
           periods.get(each.from)
               + (each.type == Diagram.Type.MESSAGE ? periods.getOrDefault(each.to, 0) : 0);
-      String text = each.text.replaceFirst(" \\(for [^()]*\\)$", "");
+      String text = ignored.matcher(each.text).replaceAll("");
+      each.count = 1;
       equal
           .computeIfAbsent(
               List.of(period, each.isConflict, each.type, each.from, each.to, text),

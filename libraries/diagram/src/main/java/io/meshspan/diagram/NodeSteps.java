@@ -58,7 +58,12 @@ final class NodeSteps {
       }
       process = span.process();
       if (span.name().equals("mesh.node_pause")) {
-        add(span, "pause of " + Labels.duration(span.end() - span.start()));
+        steps.add(
+            new Step(
+                span,
+                Type.ACTION,
+                "pause",
+                "pause (for " + Labels.duration(span.end() - span.start()) + ")"));
       } else if (DiagramSpan.isLifecycle(span.name()) && !isStart && !hasStopped) {
         add(span, span.error().isPresent() ? "exit with an error" : "stop");
         hasStopped = true;
@@ -86,8 +91,11 @@ final class NodeSteps {
     Map<String, String> subject = new TreeMap<>(state);
     subject.keySet().removeIf(SUBJECT.asMatchPredicate().negate());
     if (!state.equals(states.put(List.of(span.name(), subject), state)) || isKept) {
+      boolean isOnlySubject =
+          state.keySet().stream()
+              .allMatch(it -> subject.containsKey(it) || DiagramSpan.NODE_KEYS.contains(it));
       String details = labels.describe(span.name(), state, Set.of());
-      if (isKept || !details.isEmpty()) {
+      if (isKept || (!details.isEmpty() && !isOnlySubject)) {
         String kind = span.family() + " " + Labels.kindOf(span.name(), Map.of());
         steps.add(new Step(span, Type.STATE, kind, details));
       }

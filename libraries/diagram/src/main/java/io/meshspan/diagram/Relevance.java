@@ -107,6 +107,7 @@ final class Relevance {
   private boolean isOfFamily(Step step) {
     String family = step.span.family();
     return step.type == Diagram.Type.LIFECYCLE
+        || DiagramSpan.isLifecycle(step.span.name())
         || family.equals(example.family())
         || violation.attribute().startsWith(family + ".");
   }

@@ -123,7 +123,7 @@ final class Steps {
     Step step =
         new Step(span, peer.isPresent() ? Type.MESSAGE : Type.ACTION, kind, joined(kind, details));
     step.from = peer.orElse(span.node());
-    step.at = Math.max(span.start(), event.at());
+    step.at = Math.max(span.start(), Math.min(event.at(), span.end() - 1));
     return Optional.of(step);
   }
 

@@ -66,6 +66,7 @@ class EveryViewTest {
             arguments("/incidents", "Autonomic loop failing"),
             arguments("/incident/1", "Copy as Markdown"),
             arguments("/changes", "Copy as prompt"),
+            arguments("/diagram?family=raft", "Click a row"),
             arguments("/brokers", "Replication latency"),
             arguments("/topics", "Replication factor"),
             arguments("/topic?name=orders&details=on", "Traced producers"),
@@ -77,7 +78,7 @@ class EveryViewTest {
             arguments("/node?name=index-1", "Trace that logged it"),
             arguments("/health", "Oldest span"),
             arguments(trace + "?span=0000000000000002", "raft.commit.index"),
-            arguments(trace + "?view=nodes", "Critical path"),
+            arguments(trace + "?view=nodes", "Critical path; Click a row"),
             arguments(
                 "/compare?first="
                     + RecordedFaults.write(30)
@@ -134,10 +135,10 @@ class EveryViewTest {
             person.model(
                 "protocols",
                 """
-    import('/page/views.js').then(({VIEWS}) => [
-      ...VIEWS.map(view => view.path.replace(':id', '')),
-      ...Object.keys(m.protocols({families: []})).map(family => m.familyPath(family))])
-    """);
+                import('/page/views.js').then(({VIEWS}) => [
+                  ...VIEWS.map(view => view.path.replace(':id', '')),
+                  ...Object.keys(m.protocols({families: []})).map(family => m.familyPath(family))])
+                """);
 
     assertThat(paths)
         .isNotEmpty()

@@ -222,7 +222,8 @@ class ProtocolPagesTest {
     person.types("input[list=keys]", "span.raft.term");
 
     person.sees(
-        "raft.term = 3 238 · median 10 ms, longest 10 ms Show raft.term = 5 230 · 50 with errors, median 10 ms, longest 404 ms");
+        "raft.term = 3 238 · median 10 ms, longest 10 ms Show raft.term = 5 230 · 50 with errors,"
+            + " median 10 ms, longest 404 ms");
     assertThat(person.count("a.root")).isZero();
     person.clicks(".group button");
     person.waits("all(document, 'a.root').length === 238");
@@ -247,8 +248,8 @@ class ProtocolPagesTest {
     person.sees("Critical path, 404 ms: 99 % raft.log_replicate on oslo");
     person.sees("1 replication beyond the quorum");
     person.presses("x");
-    person.waits(
-        "all(document, 'mark-chart')[0]?.scene.lines.filter(line => line.hasArrow).length === 4");
+    person.waits("all(document, 'g.message').length >= 2");
+    person.sees("→ oslo log replicate");
 
     person.opens("/compare?first=" + RecordedFaults.write(30));
     person.sees("The baseline is typical of PUT /orders");

@@ -175,7 +175,7 @@ public final class Diagrams {
             .toList();
     Optional<Violation> violation =
         invariantsOf(finding).stream().flatMap(it -> violationOf(it, cited).stream()).findFirst();
-    long since = finding.report().since();
+    long since = violation.isPresent() ? finding.report().since() : incident.since();
     TimeRange range =
         new TimeRange(
                 since,
@@ -209,7 +209,13 @@ public final class Diagrams {
         name -> queries.classifier().ofName(name).filter(families::contains).isPresent();
     read(queries, range, new SpanPredicate.OnName(isWanted), any -> {});
     String title = "Incident " + incident.id() + ": " + Secrets.mask(finding.report().sentence());
-    return diagram(queries, title, range, it -> isWanted.test(it.name()), violation, maxRows);
+    return diagram(
+        queries,
+        title,
+        range,
+        it -> isWanted.test(it.name()) || DiagramSpan.isLifecycle(it.name()),
+        violation,
+        maxRows);
   }
 
   private List<Invariant> invariantsOf(Finding finding) {

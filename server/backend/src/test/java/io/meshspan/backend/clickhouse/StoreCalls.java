@@ -234,6 +234,7 @@ final class StoreCalls {
     return Stream.of(
         ApiCall.tool("findings", "'replay':true," + range),
         ApiCall.tool("changes", range),
+        ApiCall.tool("diagram", range),
         ApiCall.tool("nodes", range),
         ApiCall.tool("replication", range),
         ApiCall.tool("consumers", range),

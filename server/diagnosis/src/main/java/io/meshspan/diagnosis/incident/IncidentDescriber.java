@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.finding.Role;
 import io.meshspan.diagnosis.finding.Severity;
 import io.meshspan.diagnosis.settings.RuleSettings;
 import io.meshspan.diagnosis.support.Texts;
+import io.meshspan.model.names.SpanNames;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
 public final class IncidentDescriber {
   /** As many as a finding about a service has. */
   private static final int MAX_IMPACTS = 3;
+
+  private static final Set<String> OF_ELECTIONS =
+      Set.of(SpanNames.RAFT_LEADER_ELECTION, SpanNames.RAFT_PRE_VOTE, SpanNames.RAFT_STATUS);
 
   private static final String SYMPTOM_ONLY = " Only the symptom is known.";
 
@@ -100,7 +104,13 @@ public final class IncidentDescriber {
             .map(Note.Advice::nextStep)
             .orElse(nextStep),
         names.command(),
-        ranked.stream().flatMap(each -> runbookOf(each.report()).stream()).findFirst().orElse(""));
+        ranked.stream().flatMap(each -> runbookOf(each.report()).stream()).findFirst().orElse(""),
+        incident.findings().stream().anyMatch(this::hasDiagram));
+  }
+
+  private boolean hasDiagram(Finding finding) {
+    return !kindOf(finding).invariants().isEmpty()
+        || kindOf(finding).evidence().stream().anyMatch(it -> OF_ELECTIONS.contains(it.span()));
   }
 
   /** The title of what alerts in an incident, which may not be its root. Empty if nothing does. */

@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
  * @param isSymptomOnly whether the root cause is only a symptom; its sentence then says so
  * @param command a shell command of the affected system that helps with the next step
  * @param runbook the operator's URL
+ * @param hasDiagram whether it involves an invariant or an election, which a message diagram shows
  */
 public record IncidentFields(
     Incident incident,
@@ -22,7 +23,8 @@ public record IncidentFields(
     String impact,
     String nextStep,
     String command,
-    String runbook) {
+    String runbook,
+    boolean hasDiagram) {
 
   /** An entry of the API's list of incidents. */
   public ObjectNode toJson() {
@@ -51,6 +53,9 @@ public record IncidentFields(
         .addAll(incident.acceptable().stream().map(it -> json.numberNode(it.id())).toList());
     json.put("rootCause", rootCause).put("symptomOnly", isSymptomOnly).put("impact", impact);
     json.put("nextStep", nextStep).put("command", command).put("runbook", runbook);
+    if (hasDiagram) {
+      json.put("hasDiagram", true);
+    }
     json.putArray(key.apply("evidence"))
         .addAll(incident.evidence().stream().map(FindingJson::write).toList());
     return json;

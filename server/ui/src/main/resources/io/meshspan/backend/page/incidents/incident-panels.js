@@ -94,7 +94,7 @@ export function answerPanel(incident, producerImpact, fullView) {
         [
           ...subjectLinks([cause, ...consequences]),
           ...flameGraphLinks([cause, ...consequences]),
-          isOfProtocol([cause, ...consequences])
+          cause.hasDiagram
             ? html`<a href=${pathTo('/diagram', {incident: `${cause.incident}`})}>Message diagram</a>`
             : '',
           FAMILY_PAGES.test(fullView.slice(pathTo('').length))
@@ -106,10 +106,6 @@ export function answerPanel(incident, producerImpact, fullView) {
     </dl>
   </section>`;
 }
-
-/** Whether a protocol's span is evidence, rather than a request's or the JVM's. @param {Finding[]} findings */
-const isOfProtocol = findings =>
-  findings.some(({evidence}) => evidence.some(({span}) => /^(?!runtime\.)[a-z_]+\.[a-z_]+$/.test(span ?? '')));
 
 /** One link for each subject, and for each node that evidence comes from. @param {Finding[]} findings */
 function subjectLinks(findings) {

@@ -43,6 +43,7 @@ import {pathTo} from './route.js';
  * @property {string} [incidentAcceptedBy]
  * @property {number[]} acceptable the IDs of the findings that an operator may accept
  * @property {string} rootCause
+ * @property {boolean} [hasDiagram]
  * @property {string} impact
  * @property {string} nextStep
  * @property {string} command
