@@ -107,6 +107,7 @@ processors:
             - span.attributes["dao.transaction.id"] != nil
             - span.attributes["fl.global_model.hash"] != nil
             - span.attributes["ledger.block.hash"] != nil
+            - span.attributes["raft.candidate.id"] != nil
             - span.attributes["raft.state.hash"] != nil
       - {name: share, type: probabilistic, probabilistic: {sampling_percentage: 1}}
 

@@ -332,6 +332,31 @@ groups:
         requirement_level: opt_in
     events: [raft.vote]
 
+  - id: span.raft.vote_decision
+    type: span
+    java: voteDecision
+    span_kind: internal
+    stability: development
+    brief: A server grants or refuses its vote to a candidate (RequestVote).
+    note: >-
+      `mesh.node.id` is the voter, and `raft.term` is the term of the request. Record a granted vote
+      once it is stored, also a candidate's vote for itself. Do not record answers to pre-votes,
+      since a server may grant several in one term.
+    source: >-
+      Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (extended version),
+      2014, §5.2
+    attributes:
+      - ref: mesh.node.id
+        requirement_level: required
+      - ref: raft.term
+        requirement_level: required
+      - ref: raft.candidate.id
+        requirement_level: required
+      - ref: raft.vote.granted
+        requirement_level: required
+      - ref: raft.group.id
+        requirement_level: recommended
+
   - id: span.raft.write
     type: span
     java: write
@@ -615,6 +640,32 @@ groups:
     evidence:
       - {span: raft.status}
 
+  - id: finding.double-vote
+    type: finding
+    stability: development
+    role: fault
+    severity: critical
+    explains: [two-leaders] # it follows no crash, since a correct server keeps its vote
+    title: Two votes in one term
+    brief: A server has voted for two candidates in one term, so both may be elected.
+    note: >-
+      It is reported 10 s after the second vote. A vote counts across the server's restart, if
+      another server kept running. A restart of all servers counts as a new group.
+    check: >-
+      Check that the server flushes its term and vote to disk before it answers, and reads both at
+      its start. Check whether its data directory was wiped or restored.
+    next: >-
+      Check whether {nodes} restarted between the votes, and whether it flushes a vote to disk
+      before it answers.
+    sentence: "{nodes} has voted for more than one candidate in term {raft.term}: {sides}."
+    evidence:
+      - span: raft.vote_decision
+        unique: raft.candidate.id
+        per: [raft.term, mesh.node.id]
+        group: raft.group.id
+        attribute: raft.vote.granted
+        is: true
+
   - id: finding.two-leaders
     type: finding
     stability: development
@@ -676,7 +727,7 @@ groups:
     role: fault
     severity: warning
     follows: [crash, downtime]
-    explains: [term-regression]
+    explains: [term-regression, double-vote]
     precision: 30
     title: Term went back
     brief: >-

@@ -205,6 +205,14 @@ final class InvariantCheckersTest {
               voters));
     }
 
+    void vote(String node, String candidate, boolean isGranted) {
+      run.span(
+          node,
+          "raft.vote_decision",
+          Map.of(
+              "raft.term", term, "raft.candidate.id", candidate, "raft.vote.granted", isGranted));
+    }
+
     void episode() {
       switch (run.random.nextInt(5)) {
         case 0 -> { // n3 misses an election
@@ -267,6 +275,25 @@ final class InvariantCheckersTest {
         },
         spans -> spans.raft().satisfiesInvariants(),
         "term-regression");
+  }
+
+  @Test
+  void onVotersThatRestartJustBeforeTheEnd() {
+    assertBothAreRight(
+        run -> {
+          Group group = new Group(run);
+          group.reportAll(20);
+          group.vote("n3", "n1", true);
+          group.vote("n4", "n2", true);
+          group.reportAll(1 + run.random.nextInt(20));
+          if (run.random.nextBoolean()) {
+            run.restart("n3");
+          }
+          group.vote("n3", "n2", run.violates("double-vote"));
+          group.reportAll(2);
+        },
+        spans -> spans.raft().satisfiesInvariants(),
+        "double-vote");
   }
 
   /** Only n1 creates blocks, and only its followers report their heights. */

@@ -61,6 +61,31 @@ final class InvariantsTest {
   }
 
   @Test
+  void aVoteCountsAcrossTheVotersRestart() {
+    spans.node("c").start().raft().voteDecision("c", 2, "a", true).close();
+    spans.node("c").start().raft().voteDecision("c", 2, "b", true).close();
+
+    assertRaftFailsWith(
+        "The invariant double-vote is violated",
+        "raft.candidate.id=\"a\"",
+        "raft.candidate.id=\"b\"",
+        "on c at");
+  }
+
+  @Test
+  void onlyGrantedVotesOfOneVoterTermAndGroupAreCompared() {
+    var raft = spans.meshspan().raft();
+    raft.voteDecision("c", 2, "a", true).close();
+    raft.voteDecision("c", 2, "a", true).close();
+    raft.voteDecision("c", 2, "b", false).close();
+    raft.voteDecision("b", 2, "b", true).close();
+    raft.voteDecision("c", 3, "b", true).close();
+    raft.voteDecision("c", 2, "b", true).groupId("other").close();
+
+    assertThat(spans).raft().satisfiesInvariants();
+  }
+
+  @Test
   void theLastValuesOfRunningNodesMustAgree() {
     status("a", 1, "a");
     status("b", 2, "b");
@@ -132,6 +157,7 @@ final class InvariantsTest {
   @Test
   void invariantsWithoutValuesAreLogged() {
     status("a", 1, "a");
+    spans.meshspan().raft().voteDecision("a", 1, "a", true).close();
     Logger logger = Logger.getLogger(Invariant.class.getName());
     List<String> messages = new CopyOnWriteArrayList<>();
     logger.setFilter(record -> !messages.add(record.getMessage()));

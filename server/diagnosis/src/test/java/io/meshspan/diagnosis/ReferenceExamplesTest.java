@@ -66,6 +66,7 @@ consumer_group.offsets.end raft.commit.index
 consumer_group.partitions replication.node.address runtime.uptime
 runtime.message.level runtime.stall.activity runtime.span.name code.function.name
 mesh.watcher.state mesh.watcher.period process.pid mesh.members mesh.coordinator.id mesh.group.id
+mesh.node.id
 """
               .split("\\s+"));
 

@@ -73,6 +73,7 @@ final class EverySpan {
         .filter(span -> !impossible.contains(span.name()))
         .filter(span -> !span.name().equals("mesh.node_stop")) // the demo is still running
         .filter(span -> !span.name().equals("raft.write")) // its entries carry their trace
+        .filter(span -> !span.name().equals("raft.vote_decision")) // Ratis's voters record none
         .filter(span -> !span.name().equals("mesh.node_pause")) // a node need not stand still
         .toList();
   }

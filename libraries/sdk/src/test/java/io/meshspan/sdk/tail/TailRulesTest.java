@@ -38,6 +38,7 @@ final class TailRulesTest {
     List<KeepRule> rules = TailRules.parse(Settings.TAIL_KEEP.otherwise(), 0).rules();
     Map.of(
             "raft.commit", "raft.state.hash",
+            "raft.vote_decision", "raft.candidate.id",
             "contract.call", "contract.result.hash",
             "fl.local_training", "fl.global_model.hash",
             "ledger.block_create", "ledger.block.hash",

@@ -71,7 +71,7 @@ final class RaftScenarios extends Scenarios {
         boolean isGranted = random.happens(0.85);
         votes += isGranted ? 1 : 0;
         span.vote(peer.name(), isGranted, term);
-        mesh.send(candidate, peer, "vote_request", voter -> context.take(voter, 80));
+        mesh.send(candidate, peer, "vote_request", voter -> vote(voter, candidate, isGranted));
       }
       boolean isWon = votes > (peers.size() + 1) / 2;
       span.votesReceived(votes).outcome(isWon ? ElectionOutcome.WON : ElectionOutcome.TIMED_OUT);
@@ -82,6 +82,13 @@ final class RaftScenarios extends Scenarios {
       }
       return isWon;
     }
+  }
+
+  private void vote(SimulatedNode voter, SimulatedNode candidate, boolean isGranted) {
+    RaftSpans raft = voter.meshspan().raft();
+    raft.voteDecision(voter.name(), term, candidate.name(), isGranted)
+        .groupId("ledger")
+        .run(span -> context.take(voter, 80));
   }
 
   /** Each server reports its role, and its longest flush. */

@@ -38,4 +38,8 @@ final class ComparedProcess {
     this.run = run;
     this.hashKey = number;
   }
+
+  boolean runsBeside(ComparedProcess other) {
+    return !run.equals(other.run) && run.overlaps(other.run);
+  }
 }

@@ -84,7 +84,7 @@ public final class InvariantRule implements SpanRule {
     this.violations = new ViolationReporter(kind, invariant, nodes, reporter, this::criteriaOf);
     this.comparison =
         switch (invariant.type()) {
-          case UNIQUE -> new UniqueValues(reporter, memory.keys(), onDropped);
+          case UNIQUE -> new UniqueValues(reporter, isPerNode(), memory.keys(), onDropped);
           case CONVERGES ->
               new ConvergingValues(
                   kind.same(), !invariant.members().isEmpty(), reporter, memory.keys(), onDropped);
@@ -157,6 +157,11 @@ public final class InvariantRule implements SpanRule {
     if (!hasRuns() || group.addRising(indexOf(report), span.startEpochNanos(), reported)) {
       comparison.add(new Comparison.Key(group, per, group.run), reported, report);
     }
+  }
+
+  private boolean isPerNode() {
+    return invariant.type() == InvariantType.UNIQUE
+        && invariant.per().contains(AttributeNames.MESH_NODE_ID);
   }
 
   private boolean hasRuns() {
@@ -261,7 +266,7 @@ public final class InvariantRule implements SpanRule {
 
   @Override
   public void finish(long now) {
-    if (comparison instanceof RisingValues) {
+    if (comparison instanceof RisingValues || isPerNode()) {
       violations.report(comparison.violations(now + RisingValues.RESTART_CONFIRMED_AFTER), now);
     }
   }

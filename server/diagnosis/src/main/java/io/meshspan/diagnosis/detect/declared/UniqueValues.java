@@ -1,5 +1,6 @@
 package io.meshspan.diagnosis.detect.declared;
 
+import static io.meshspan.diagnosis.detect.declared.RisingValues.RESTART_CONFIRMED_AFTER;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 
@@ -23,6 +24,7 @@ final class UniqueValues implements Comparison {
   private static final int MAX_SENDERS = 8;
 
   private final Reporter reporter;
+  private final boolean isPerNode;
   private final int maxKeys;
   private final BoundedMap<Key, List<Side>> byKey;
   private final Map<Key, Conflict> conflicts = new LinkedHashMap<>();
@@ -62,8 +64,13 @@ final class UniqueValues implements Comparison {
     }
   }
 
-  UniqueValues(Reporter reporter, int maxKeys, Runnable onDropped) {
+  /**
+   * @param isPerNode whether the key names the node. Two of its processes are then compared only if
+   *     one has replaced the other, since a second cluster may use the same IDs.
+   */
+  UniqueValues(Reporter reporter, boolean isPerNode, int maxKeys, Runnable onDropped) {
     this.reporter = reporter;
+    this.isPerNode = isPerNode;
     this.maxKeys = maxKeys;
     this.byKey = new BoundedMap<>(maxKeys, sides -> sides.get(sides.size() - 1).lastAt, onDropped);
   }
@@ -118,7 +125,8 @@ final class UniqueValues implements Comparison {
     Map<ComparedGroup, Violation> found = new LinkedHashMap<>();
     conflicts.forEach(
         (key, conflict) -> {
-          if (!found.containsKey(key.group()) || !found.get(key.group()).isRepeated()) {
+          boolean isDue = !isPerNode || now - conflict.at() >= RESTART_CONFIRMED_AFTER;
+          if (isDue && (!found.containsKey(key.group()) || !found.get(key.group()).isRepeated())) {
             violationOf(key.group(), conflict).forEach(each -> found.put(key.group(), each));
           }
         });
@@ -155,7 +163,7 @@ final class UniqueValues implements Comparison {
             sides.stream().filter(each -> each.spans >= needed).count() > 1));
   }
 
-  private static boolean contradict(ComparedGroup group, Side one, Side other) {
+  private boolean contradict(ComparedGroup group, Side one, Side other) {
     return one.values.stream()
         .anyMatch(
             first ->
@@ -163,6 +171,7 @@ final class UniqueValues implements Comparison {
                     .filter(
                         it -> group.memberships.clusterOf(it) == group.memberships.clusterOf(first))
                     .filter(it -> !it.node().isRetired() && !first.node().isRetired())
+                    .filter(it -> !isPerNode || !it.sender().runsBeside(first.sender()))
                     .anyMatch(it -> group.differ(first, it) && group.isContinuous(first, it)));
   }
 }
