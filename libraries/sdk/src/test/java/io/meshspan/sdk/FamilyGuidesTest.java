@@ -18,6 +18,7 @@ import io.meshspan.examples.MapeKSpans;
 import io.meshspan.examples.MeshSpans;
 import io.meshspan.examples.MlSpans;
 import io.meshspan.examples.OffsetSpans;
+import io.meshspan.examples.OwnCrdt;
 import io.meshspan.examples.PartitionSpans;
 import io.meshspan.examples.RingSpans;
 import io.meshspan.testing.SpansAssert;
@@ -66,6 +67,15 @@ final class FamilyGuidesTest {
 
     recorded.contract().satisfiesInvariants();
     assertThat(traces()).containsExactly("contract.call contract.call");
+  }
+
+  @Test
+  void replicasOfAnOwnCrdtAgreeAndEachMergeIsInTheTraceOfItsUpdate() throws Exception {
+    run(OwnCrdt::main, "crdt");
+
+    recorded.crdt().satisfiesInvariants();
+    recorded.crdt().crdtStatus().hasVersion("{node-1=1, node-2=1}").times(2);
+    assertThat(traces()).filteredOn("crdt.broadcast crdt.merge"::equals).hasSize(2);
   }
 
   @Test
@@ -213,7 +223,7 @@ final class FamilyGuidesTest {
   }
 
   private boolean hasResult(String query) throws IOException {
-    if (!query.contains("_over_time(")) {
+    if (!query.contains("_over_time(") && !query.contains("| rate(")) {
       return !search(query).isEmpty();
     }
     // Spans without the attribute form a series, too.
