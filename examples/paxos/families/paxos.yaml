@@ -8,7 +8,7 @@ groups:
       - {id: paxos.slot, type: int, min: 0, brief: The instance that chooses one value., examples: [12]}
       - {id: paxos.ballot, type: int, min: 1, brief: The number of the proposal., examples: [4]}
       - {id: paxos.rounds, type: int, min: 1, unit: "{round}", brief: The ballots that the proposer tried., examples: [1]}
-      - {id: paxos.value, type: string, sensitive: true, brief: The chosen value., examples: [order-12]}
+      - {id: paxos.value, type: string, sensitive: true, brief: The chosen or accepted value., examples: [order-12]}
       - id: paxos.proposal.outcome
         brief: How the proposal ended.
         outcome: true
@@ -44,6 +44,7 @@ groups:
       - {ref: paxos.slot, requirement_level: required}
       - {ref: paxos.ballot, requirement_level: required}
       - {ref: paxos.vote}
+      - {ref: paxos.value} # in phase 1, the one that it has accepted before
       - {ref: exception.type} # built in
 
   - id: span.paxos.accept

@@ -96,6 +96,9 @@ final class OwnFamilyIT extends UsersBuild {
     assertThat(folder.resolve("target/surefire-reports/com.example.paxos.ProposerTest.txt"))
         .content()
         .contains("Tests run: 4, Failures: 0");
+    Path simulation =
+        folder.resolve("target/surefire-reports/com.example.paxos.SimulationTest.txt");
+    assertThat(simulation).content().contains("Tests run: 1, Failures: 0");
     awaitFinding("node-3 cannot write its log");
     assertThat(Installation.get(offset, "/api/meshspan/findings"))
         .doesNotContain("No value has been chosen", "has more than one value");
@@ -106,6 +109,9 @@ final class OwnFamilyIT extends UsersBuild {
     assertThat(folder.resolve("target/surefire-reports/com.example.paxos.ProposerTest.txt"))
         .content()
         .contains("Failures: 1", "The invariant paxos-two-values is violated");
+    assertThat(simulation)
+        .content()
+        .contains("Seed ", "The invariant paxos-two-values is violated");
     awaitFinding("has more than one value");
   }
 }

@@ -37,10 +37,10 @@ final class Acceptor implements AutoCloseable {
         .call(
             span -> {
               Vote vote = vote(slot, ballot, "promise", span::exceptionType);
+              Optional<Proposal> earlier = Optional.ofNullable(accepted.get(slot));
+              earlier.ifPresent(each -> span.value(each.value()));
               span.outcome(vote);
-              return vote == Vote.GRANTED
-                  ? Optional.of(new Promise(Optional.ofNullable(accepted.get(slot))))
-                  : Optional.empty();
+              return vote == Vote.GRANTED ? Optional.of(new Promise(earlier)) : Optional.empty();
             });
   }
 
@@ -55,7 +55,7 @@ final class Acceptor implements AutoCloseable {
               if (vote == Vote.GRANTED) {
                 accepted.put(slot, proposal);
               }
-              return span.outcome(vote).result(vote == Vote.GRANTED);
+              return span.value(proposal.value()).outcome(vote).result(vote == Vote.GRANTED);
             });
   }
 

@@ -4,9 +4,12 @@ import com.example.paxos.Acceptor.Promise;
 import com.example.paxos.Acceptor.Proposal;
 import io.meshspan.api.Meshspan;
 import io.meshspan.api.propagation.TraceContext;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Runs both phases of Paxos against all acceptors. */
 final class Proposer {
@@ -16,6 +19,7 @@ final class Proposer {
   private final List<Acceptor> acceptors;
   private final int index;
   private boolean ignoresAcceptedValues;
+  private BooleanSupplier network = () -> true;
 
   /** Each proposer needs another {@code index}, from 0 and below the number of acceptors. */
   Proposer(Meshspan meshspan, int index, List<Acceptor> acceptors) {
@@ -27,6 +31,11 @@ final class Proposer {
   /** Plants a classic bug: in phase 2 it proposes its own value, whatever was accepted before. */
   void ignoreAcceptedValues() {
     ignoresAcceptedValues = true;
+  }
+
+  /** For a simulation, which decides for each message to or from another node if it arrives. */
+  void useNetwork(BooleanSupplier delivers) {
+    network = delivers;
   }
 
   /** Returns the slot's value, which may be another proposer's; empty without a quorum. */
@@ -57,7 +66,9 @@ final class Proposer {
 
   private Optional<String> tryBallot(TraceContext trace, long slot, long ballot, String own) {
     List<Promise> promises =
-        acceptors.stream().flatMap(each -> each.prepare(trace, slot, ballot).stream()).toList();
+        askAll(each -> each.prepare(trace, slot, ballot)).stream()
+            .flatMap(Optional::stream)
+            .toList();
     if (!isMajority(promises.size())) {
       return Optional.empty();
     }
@@ -70,8 +81,24 @@ final class Proposer {
             .map(Proposal::value)
             .orElse(own);
     Proposal proposal = new Proposal(ballot, value);
-    long votes = acceptors.stream().filter(each -> each.accept(trace, slot, proposal)).count();
+    long votes =
+        askAll(each -> each.accept(trace, slot, proposal)).stream().filter(it -> it).count();
     return isMajority(votes) ? Optional.of(value) : Optional.empty();
+  }
+
+  /** Returns the replies that arrive. An acceptor has voted even if its reply is lost. */
+  private <T> List<T> askAll(Function<Acceptor, T> request) {
+    List<T> replies = new ArrayList<>();
+    for (Acceptor each : acceptors) {
+      boolean isLocal = each.equals(acceptors.get(index));
+      if (isLocal || network.getAsBoolean()) {
+        T reply = request.apply(each);
+        if (isLocal || network.getAsBoolean()) {
+          replies.add(reply);
+        }
+      }
+    }
+    return replies;
   }
 
   private boolean isMajority(long votes) {
