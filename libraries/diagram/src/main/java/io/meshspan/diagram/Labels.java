@@ -28,7 +28,11 @@ final class Labels {
       Pattern.compile(".*\\.(state|reason|(peer|leader|follower|candidate|coordinator)\\.id)");
 
   private static final Pattern NUMBERS = Pattern.compile("[-\\d.,E\\[\\] ]+");
-  private static final Pattern OPAQUE = Pattern.compile("((?:0x|\\w+:)?[0-9a-f]{10})[0-9a-f-]{8,}");
+
+  /** The start of a hash, or of a fraction. */
+  private static final Pattern LONG_DIGITS =
+      Pattern.compile("(?<!\\.)\\b((?:0x)?[0-9a-f]{10})[0-9a-f-]{10,}|^(-?\\d+\\.0*\\d{3})\\d+$");
+
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
   private static final int MIN_REPEATS = 4;
   private static final int VARIES = Integer.MIN_VALUE;
@@ -113,7 +117,13 @@ final class Labels {
       String label = words.computeIfAbsent(List.of(name, key), any -> labelOf(name, key));
       String node = nodeOf(key, each.getValue());
       String part =
-          (label + " " + (node.isEmpty() ? valueOf(each.getValue()) : line(node, MAX_VALUE)))
+          (label
+                  + " "
+                  + (node.isEmpty()
+                      ? isCompared.test(key)
+                          ? line(each.getValue(), 2 * MAX_VALUE)
+                          : valueOf(each.getValue())
+                      : line(node, MAX_VALUE)))
               .strip();
       if (isCompared.test(key) || label.isEmpty()) {
         parts.add(label.isEmpty() ? 0 : compared, part);
@@ -150,7 +160,12 @@ final class Labels {
   }
 
   private static String valueOf(String value) {
-    return line(value.length() < 18 ? value : OPAQUE.matcher(value).replaceAll("$1…"), MAX_VALUE);
+    String text = value.startsWith("[\"") ? value.replace("\",\"", ", ").replace("\"", "") : value;
+    return line(
+        text.length() < 8
+            ? text
+            : LONG_DIGITS.matcher(text).replaceAll(it -> it.group(1) == null ? "$2" : "$1…"),
+        MAX_VALUE);
   }
 
   /** Users' text on one line, without control characters. */

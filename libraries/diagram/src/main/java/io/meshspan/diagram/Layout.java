@@ -126,9 +126,10 @@ final class Layout {
         notes);
   }
 
-  /** The latest state of each kind that has rows, or that is asked for. */
+  /** The latest state of each kind that is asked for. Membership comes last. */
   private String stateOf(String node, List<Step> before) {
-    Map<String, String> byKind = new TreeMap<>();
+    Map<String, String> byKind =
+        new TreeMap<>(comparing((String it) -> it.startsWith("mesh ")).thenComparing(it -> it));
     Set<String> families =
         steps.stream()
             .filter(it -> it.isConflict)

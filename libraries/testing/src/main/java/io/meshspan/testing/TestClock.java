@@ -16,12 +16,11 @@ final class TestClock implements Clock {
   private volatile LongSupplier simulated;
 
   /** Each reading is later than the last, so that spans of one simulated instant have an order. */
+  private final AtomicLong next = new AtomicLong();
+
   void follow(LongSupplier elapsed, TimeUnit unit) {
-    AtomicLong last = new AtomicLong();
-    simulated =
-        () ->
-            last.accumulateAndGet(
-                START + unit.toNanos(elapsed.getAsLong()), (old, now) -> Math.max(old + 1, now));
+    next.set(0);
+    simulated = () -> next.accumulateAndGet(START + unit.toNanos(elapsed.getAsLong()), Math::max);
   }
 
   void reset() {
@@ -37,6 +36,9 @@ final class TestClock implements Clock {
   @Override
   public long nanoTime() {
     LongSupplier time = simulated;
-    return time == null ? Clock.getDefault().nanoTime() : time.getAsLong();
+    // The SDK pairs this with now(), so both give the same value before it advances.
+    return time == null
+        ? Clock.getDefault().nanoTime()
+        : Math.max(time.getAsLong(), next.getAndIncrement());
   }
 }

@@ -105,8 +105,7 @@ final class SimulationsTest {
     election.close();
 
     long end = assertThat(spans).raft().leaderElection().span().getEndEpochNanos();
-    assertThat(Instant.EPOCH.plusNanos(end))
-        .isBetween("2000-01-01T00:59:59.999Z", "2000-01-01T01:00:00.001Z");
+    assertThat(Instant.EPOCH.plusNanos(end)).isEqualTo("2000-01-01T01:00:00Z");
   }
 
   @Test

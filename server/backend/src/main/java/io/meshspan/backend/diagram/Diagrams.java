@@ -11,6 +11,7 @@ import io.meshspan.diagram.DiagramSpan;
 import io.meshspan.diagram.Violation;
 import io.meshspan.log.text.Secrets;
 import io.meshspan.model.consumers.SpanFields;
+import io.meshspan.model.names.SpanNames;
 import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
@@ -44,6 +45,9 @@ public final class Diagrams {
 
   /** An election is at the beginning of its incident. */
   private static final long MAX_INCIDENT = 45 * Times.SECOND;
+
+  private static final Set<String> OF_MEMBERSHIP =
+      Set.of(SpanNames.MESH_VIEW, SpanNames.MESH_LINK_CHANGE);
 
   private static final Pattern GROUP = Pattern.compile(".*\\.(group\\.(id|name)|chain\\.id|key)");
 
@@ -200,20 +204,27 @@ public final class Diagrams {
               .startingEarlier(2 * LEAD);
       queries.classifier().ofName(violation.get().attribute()).ifPresent(families::add);
     } else {
-      families.addAll(List.of("raft", "mesh"));
+      // The mesh's routes and messages would crowd out the election.
+      families.remove("mesh");
+      families.add("raft");
       if (!invariantsOf(finding).isEmpty()) {
         notes.add("The conflicting spans are not stored, so no row is marked.");
       }
     }
     Predicate<String> isWanted =
-        name -> queries.classifier().ofName(name).filter(families::contains).isPresent();
+        name ->
+            queries.classifier().ofName(name).filter(families::contains).isPresent()
+                || (violation.isEmpty() && OF_MEMBERSHIP.contains(name));
     read(queries, range, new SpanPredicate.OnName(isWanted), any -> {});
     String title = "Incident " + incident.id() + ": " + Secrets.mask(finding.report().sentence());
     return diagram(
         queries,
         title,
         range,
-        it -> isWanted.test(it.name()) || DiagramSpan.isLifecycle(it.name()),
+        it ->
+            isWanted.test(it.name())
+                || DiagramSpan.isLifecycle(it.name())
+                || it.name().equals(SpanNames.MESH_MESSAGE_FORWARD),
         violation,
         maxRows);
   }

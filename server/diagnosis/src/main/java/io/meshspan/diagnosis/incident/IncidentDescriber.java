@@ -110,6 +110,7 @@ public final class IncidentDescriber {
 
   private boolean hasDiagram(Finding finding) {
     return !kindOf(finding).invariants().isEmpty()
+        || finding.notes(Note.Type.IMPACT).anyMatch(Note::isEvent)
         || kindOf(finding).evidence().stream().anyMatch(it -> OF_ELECTIONS.contains(it.span()));
   }
 
