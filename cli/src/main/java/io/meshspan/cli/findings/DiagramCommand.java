@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
     name = "diagram",
     header = "Shows the messages between nodes, in causal order.",
     description = {
-      "Lists what each node sent, did and believed, across traces. For an incident of an invariant,"
-          + " it selects the rows that led to the conflict, and marks it. By default, it covers the"
-          + " last minute of a running backend, or all of the files."
+      "Lists the messages, actions and state changes of each node, across traces. For an incident"
+          + " of an invariant, it selects the rows that led to the conflict, and marks it. By"
+          + " default, it covers the last minute of a running backend, or all of the files."
     },
     footer = {
       "  meshspan diagram --incident 12",

@@ -106,7 +106,7 @@ final class DiagramCommandTest {
     assertThat(diagram("--filter={ span.raft.commit.index = 7 }", file).out())
         .contains("commit index 7", "is now: leader")
         .doesNotContain("log replicate", "index 8");
-    assertThat(diagram("--family=crdt", file).out()).contains("No spans of protocols match.");
+    assertThat(diagram("--family=crdt", file).out()).contains("No protocol spans match.");
   }
 
   @Test
@@ -162,7 +162,7 @@ final class DiagramCommandTest {
       assertThat(
               HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body())
           .contains(MESSAGE);
-      assertThat(diagram("--endpoint=" + url).out()).contains("No spans of protocols match.");
+      assertThat(diagram("--endpoint=" + url).out()).contains("No protocol spans match.");
     }
   }
 }

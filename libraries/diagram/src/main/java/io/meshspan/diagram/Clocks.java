@@ -23,14 +23,19 @@ final class Clocks {
     this.spans = spans;
     // For two nodes, by how much the second's offset must exceed the first's.
     Map<List<String>, Long> bounds = new HashMap<>();
+    Map<List<String>, List<Long>> sends = new HashMap<>();
     Map<List<String>, List<Long>> answers = new HashMap<>();
     for (DiagramSpan span : spans.values()) {
       offsets.put(span.node(), 0L);
       Steps.senderOf(span, spans)
           .ifPresent(
               sender -> {
-                bounds.merge(
-                    List.of(sender.node(), span.node()), sender.start() - span.start(), Math::max);
+                // A link may be added at any time before the end.
+                long received =
+                    sender.id().trace().equals(span.id().trace()) ? span.start() : span.end();
+                sends
+                    .computeIfAbsent(List.of(sender.node(), span.node()), any -> new ArrayList<>())
+                    .add(sender.start() - received);
                 if (sender.kind() == DiagramSpan.Kind.CLIENT
                     && sender.error().isEmpty()
                     && sender.end() - sender.start() >= span.end() - span.start()) {
@@ -41,9 +46,18 @@ final class Clocks {
                 }
               });
     }
+    sends.forEach((pair, all) -> bounds.put(pair, Collections.max(all)));
     // A call may time out before it is served, so only its usual answer is a bound.
     answers.forEach((pair, all) -> bounds.merge(pair, median(all), Math::max));
-    // Bellman-Ford. Clocks that drift have no exact solution, which start() makes up for.
+    // A clock that drifts or steps has no one offset. It gets the middle one, and start() keeps the
+    // order.
+    Map<List<String>, Long> exact = Map.copyOf(bounds);
+    bounds.replaceAll(
+        (pair, bound) -> {
+          Long back = exact.get(List.of(pair.get(1), pair.get(0)));
+          return back == null || bound + back <= 0 ? bound : bound - (bound + back + 1) / 2;
+        });
+    // Bellman-Ford
     for (int i = 1; i < Math.min(offsets.size(), 10); i++) {
       bounds.entrySet().stream()
           .sorted(Map.Entry.comparingByValue())

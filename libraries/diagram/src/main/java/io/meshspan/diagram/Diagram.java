@@ -43,7 +43,6 @@ public record Diagram(String title, List<Lane> lanes, List<Row> rows, List<Strin
    * @param from the index of its lane, or that of the sender
    * @param to the same, or that of the receiver; -1 if that is unknown
    * @param sentAfter the index of the last row before the message was sent; -1 for none
-   * @param count how many equal rows it stands for
    */
   public record Row(
       Type type,
@@ -54,7 +53,6 @@ public record Diagram(String title, List<Lane> lanes, List<Row> rows, List<Strin
       long delayNanos,
       String kind,
       String text,
-      int count,
       boolean isFailed,
       boolean isConflict,
       DiagramSpan.Id span) {}

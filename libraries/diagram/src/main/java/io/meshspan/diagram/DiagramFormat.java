@@ -48,11 +48,11 @@ public enum DiagramFormat {
     StringBuilder text = new StringBuilder(diagram.title()).append('\n');
     diagram.notes().forEach(each -> text.append(each).append('\n'));
     if (diagram.rows().isEmpty()) {
-      return text.append("No spans of protocols match.\n").toString();
+      return text.append("No protocol spans match.\n").toString();
     }
     long last = diagram.rows().get(0).at();
-    text.append("It begins at ").append(time("yyyy-MM-dd HH:mm:ss xxx", last, zone));
-    text.append(". A message stands at the time of its receipt.\n");
+    text.append("Start: ").append(time("yyyy-MM-dd HH:mm:ss xxx", last, zone));
+    text.append(". Messages are shown at their receive time.\n");
     diagram.lanes().stream()
         .filter(it -> !it.state().isEmpty())
         .forEach(
@@ -103,7 +103,6 @@ public enum DiagramFormat {
         + (row.delayNanos() >= 1_000_000
             ? " (sent " + Labels.duration(row.delayNanos()) + " earlier)"
             : "")
-        + (row.count() > 1 ? ", " + row.count() + " times" : "")
         + (row.isConflict() ? "  ← CONFLICT" : "");
   }
 

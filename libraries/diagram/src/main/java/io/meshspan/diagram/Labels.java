@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -26,6 +25,14 @@ final class Labels {
   /** These are shown even if all spans have the same value. */
   private static final Pattern TELLING =
       Pattern.compile(".*\\.(state|reason|(peer|leader|follower|candidate|coordinator)\\.id)");
+
+  private static final Pattern OF_NO_NODE =
+      Pattern.compile(".*\\.(group|chain|message|transaction|proposal|view|partition)\\.id");
+  private static final List<String> RECEIVERS =
+      List.of(".next_hop.id", ".peer.id", ".peer", ".follower.id", ".destination.id");
+
+  /** These come first if there is no room for all. */
+  private static final Pattern TERM = Pattern.compile(".*\\.(term|epoch|ballot)");
 
   private static final Pattern NUMBERS = Pattern.compile("[-\\d.,E\\[\\] ]+");
 
@@ -83,20 +90,31 @@ final class Labels {
 
   /** The node that an attribute names; "" for none. */
   String nodeOf(String key, String value) {
-    return key.endsWith(".id") || key.endsWith(".peer") || !isNumeric(value)
-        ? nodes.getOrDefault(value, "")
-        : "";
+    String node = nodes.getOrDefault(value, "");
+    return node.isEmpty()
+            || OF_NO_NODE.matcher(key).matches()
+            || (isNumeric(value) && !key.endsWith(".id") && !key.endsWith(".peer"))
+        ? ""
+        : node;
   }
 
-  /** Another node that the attributes name. The next hop counts before the destination. */
-  Optional<String> peerOf(
-      DiagramSpan span, Map<String, String> attributes, Predicate<String> keys) {
-    return new TreeMap<>(attributes)
-        .descendingMap().entrySet().stream()
-            .filter(it -> keys.test(it.getKey()))
-            .map(it -> nodeOf(it.getKey(), it.getValue()))
-            .filter(it -> !it.isEmpty() && !it.equals(span.node()))
-            .findFirst();
+  /** The receiver that the attributes name, or else the only other node; "" for none. */
+  String peerOf(String sender, Map<String, String> attributes) {
+    Map<String, String> named = new HashMap<>();
+    attributes.forEach((key, value) -> named.put(key, nodeOf(key, value)));
+    named
+        .entrySet()
+        .removeIf(
+            it ->
+                it.getValue().isEmpty()
+                    || it.getValue().equals(sender)
+                    || it.getKey().matches(".*\\.(source|previous_hop)\\.id"));
+    return RECEIVERS.stream()
+        .flatMap(
+            suffix ->
+                named.keySet().stream().filter(it -> it.endsWith(suffix)).sorted().map(named::get))
+        .findFirst()
+        .orElse(Set.copyOf(named.values()).size() == 1 ? named.values().iterator().next() : "");
   }
 
   /** A message's type, or the name without its family. */
@@ -125,7 +143,9 @@ final class Labels {
                           : valueOf(each.getValue())
                       : line(node, MAX_VALUE)))
               .strip();
-      if (isCompared.test(key) || label.isEmpty()) {
+      if (isCompared.test(key)
+          || label.isEmpty()
+          || (attributes.size() > MAX_ATTRIBUTES + 2 && TERM.matcher(key).matches())) {
         parts.add(label.isEmpty() ? 0 : compared, part);
         compared++;
       } else if (!label.equals("-")
@@ -137,7 +157,8 @@ final class Labels {
         parts.add(part);
       }
     }
-    return String.join(", ", parts.subList(0, Math.min(parts.size(), MAX_ATTRIBUTES)));
+    return String.join(", ", parts.subList(0, Math.min(parts.size(), MAX_ATTRIBUTES)))
+        + (parts.size() > MAX_ATTRIBUTES ? ", …" : "");
   }
 
   /** Returns "-" for an attribute that is not shown. */

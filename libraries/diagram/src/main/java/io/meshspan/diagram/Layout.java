@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -79,15 +80,26 @@ final class Layout {
   }
 
   Diagram diagram() {
-    List<Step> shown = steps.stream().anyMatch(it -> it.isConflict) ? ofViolation() : ofRange();
+    Optional<Relevance> relevance =
+        request
+            .violation()
+            .filter(any -> steps.stream().anyMatch(it -> it.isConflict))
+            .map(it -> new Relevance(it, steps, spans));
+    List<Step> shown =
+        relevance.map(it -> ofViolation(it.rank(steps, request.start()))).orElseGet(this::ofRange);
+    Predicate<Step> isOfInterest =
+        step ->
+            relevance
+                .map(it -> it.isOfFamily(step) && it.isOfGroup(step.span))
+                .orElseGet(() -> request.isWanted().test(step.span));
     List<String> nodes =
-        shown.stream()
+        Stream.concat(shown.stream().filter(it -> it.isConflict), shown.stream())
             .flatMap(it -> Stream.of(it.from, it.to))
             .filter(it -> !it.isEmpty())
             .distinct()
             .toList();
     if (nodes.size() > MAX_LANES) {
-      notes.add("Only the first %d of %d nodes are shown.".formatted(MAX_LANES, nodes.size()));
+      notes.add("Only %d of %d nodes are shown.".formatted(MAX_LANES, nodes.size()));
       Set<String> others = Set.copyOf(nodes.subList(MAX_LANES, nodes.size()));
       shown =
           shown.stream()
@@ -108,10 +120,12 @@ final class Layout {
               lanes.indexOf(each.from),
               lanes.indexOf(each.to),
               sentAfter,
-              each.at - each.sentAt,
+              each.count > 1 ? 0 : each.at - each.sentAt,
               each.kind,
-              each.text,
-              each.count,
+              each.text
+                  + (each.count > 1
+                      ? ", " + each.count + " times in " + Labels.duration(each.lastAt - each.at)
+                      : ""),
               each.type != Diagram.Type.LIFECYCLE && each.span.error().isPresent(),
               each.isConflict,
               each.span.id()));
@@ -120,39 +134,30 @@ final class Layout {
     return new Diagram(
         Labels.line(request.title(), 600),
         lanes.stream()
-            .map(it -> new Diagram.Lane(Labels.line(it, 80), stateOf(it, before)))
+            .map(it -> new Diagram.Lane(Labels.line(it, 80), stateOf(it, before, isOfInterest)))
             .toList(),
         rows,
         notes);
   }
 
   /** The latest state of each kind that is asked for. Membership comes last. */
-  private String stateOf(String node, List<Step> before) {
-    Map<String, String> byKind =
+  private String stateOf(String node, List<Step> before, Predicate<Step> isShown) {
+    Map<String, String> states =
         new TreeMap<>(comparing((String it) -> it.startsWith("mesh ")).thenComparing(it -> it));
-    Set<String> families =
-        steps.stream()
-            .filter(it -> it.isConflict)
-            .map(it -> it.span.family())
-            .collect(Collectors.toSet());
-    before.stream()
-        .filter(it -> it.type == Diagram.Type.STATE && it.from.equals(node))
-        .filter(
-            it ->
-                families.isEmpty()
-                    ? request.isWanted().test(it.span)
-                    : families.contains(it.span.family())
-                        || request
-                            .violation()
-                            .orElseThrow()
-                            .attribute()
-                            .startsWith(it.span.family() + "."))
-        .forEach(it -> byKind.put(it.kind, it.text));
-    return String.join("; ", byKind.values());
+    for (Step each : before) {
+      if (each.from.equals(node) && each.type == Diagram.Type.LIFECYCLE) {
+        boolean isDown = !each.text.contains("start");
+        states.keySet().removeIf(it -> it.isEmpty() || !each.text.startsWith("no status"));
+        states.compute("", (key, old) -> isDown ? each.text : null);
+      } else if (each.from.equals(node) && each.type == Diagram.Type.STATE && isShown.test(each)) {
+        states.remove("");
+        states.put(each.subject, each.text);
+      }
+    }
+    return Labels.line(String.join("; ", states.values()), 300);
   }
 
-  private List<Step> ofViolation() {
-    List<Step> ranked = new Relevance(request.violation().orElseThrow(), steps, spans).rank(steps);
+  private List<Step> ofViolation(List<Step> ranked) {
     Map<String, String> shared = new TreeMap<>(ranked.get(0).span.attributes());
     shared.keySet().retainAll(request.violation().orElseThrow().per());
     if (!shared.isEmpty()) {
@@ -177,11 +182,7 @@ final class Layout {
                 .count()
             - shown.stream().mapToInt(it -> it.count).sum();
     if (others > 0) {
-      notes.add(
-          String.format(
-              Locale.ROOT,
-              "Left out: %,d rows of this time that are less related to the conflict.",
-              others));
+      notes.add(String.format(Locale.ROOT, "%,d less relevant rows are omitted.", others));
     }
     return shown;
   }
@@ -224,13 +225,13 @@ final class Layout {
       }
     }
     if (!omitted.isEmpty()) {
-      notes.add("Left out, because they are too many: " + String.join(", ", omitted) + ".");
+      notes.add("Omitted (too frequent): " + String.join(", ", omitted) + ".");
     }
     if (shown.size() > request.maxRows()) {
       notes.add(
           String.format(
               Locale.ROOT,
-              "Cut: %,d later rows. Choose a shorter time.",
+              "Cut: %,d later rows. Raise the limit, or narrow the range.",
               shown.size() - request.maxRows()));
     }
     return shown.subList(0, Math.min(shown.size(), request.maxRows()));
@@ -258,6 +259,7 @@ final class Layout {
       if (same.size() >= MIN_FOLDED) {
         same.forEach(it -> it.count = 0);
         same.get(0).count = same.size();
+        same.get(0).lastAt = same.get(same.size() - 1).at;
       }
     }
     return all.stream().filter(it -> it.count > 0).collect(Collectors.toCollection(ArrayList::new));

@@ -3,6 +3,7 @@ package io.meshspan.diagram;
 import io.meshspan.diagram.Diagram.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,9 +31,11 @@ final class NodeSteps {
   private final Map<List<Object>, Map<String, String>> states = new HashMap<>();
   private final Map<String, Boolean> isOfState = new HashMap<>();
 
-  /** Null before the first span. */
-  private String process;
+  private final Set<String> processes = new HashSet<>();
 
+  // These are of the latest process. An agent's first reports come before its announced start.
+  private boolean hasRow;
+  private boolean isAnnounced;
   private boolean hasStopped;
 
   NodeSteps(Labels labels, Predicate<String> isCompared) {
@@ -47,16 +50,18 @@ final class NodeSteps {
   List<Step> of(List<DiagramSpan> spans, Predicate<DiagramSpan> isKept, long end) {
     for (DiagramSpan span : spans) {
       boolean isStart = span.name().equals("mesh.node_start");
-      if (isStart || (process != null && !process.equals(span.process()))) {
-        add(
-            span,
-            process == null
-                ? "start"
-                : hasStopped ? "restart" : "restart, without a stop before it");
+      boolean isNew =
+          !span.process().isEmpty() && processes.add(span.process()) && processes.size() > 1;
+      if (isNew || (isStart && (isAnnounced || hasStopped))) {
+        add(span, hasStopped ? "restart" : "restart (no graceful shutdown)");
         states.clear();
+        hasRow = true;
+        isAnnounced = false;
         hasStopped = false;
+      } else if (isStart && !hasRow) {
+        add(span, "start");
       }
-      process = span.process();
+      isAnnounced |= isStart;
       if (span.name().equals("mesh.node_pause")) {
         steps.add(
             new Step(
@@ -90,14 +95,28 @@ final class NodeSteps {
                     && Labels.isNumeric(it.getValue()));
     Map<String, String> subject = new TreeMap<>(state);
     subject.keySet().removeIf(SUBJECT.asMatchPredicate().negate());
-    if (!state.equals(states.put(List.of(span.name(), subject), state)) || isKept) {
-      boolean isOnlySubject =
-          state.keySet().stream()
-              .allMatch(it -> subject.containsKey(it) || DiagramSpan.NODE_KEYS.contains(it));
+    boolean isChange = !state.equals(states.put(List.of(span.name(), subject), state));
+    boolean isOnlySubject =
+        state.keySet().stream()
+            .allMatch(it -> subject.containsKey(it) || DiagramSpan.NODE_KEYS.contains(it));
+    if (isKept || (isChange && !isOnlySubject)) {
+      // Its role says so already.
+      state
+          .entrySet()
+          .removeIf(
+              it ->
+                  it.getKey().endsWith("leader.id")
+                      && !isCompared.test(it.getKey())
+                      && labels.nodeOf(it.getKey(), it.getValue()).equals(span.node()));
       String details = labels.describe(span.name(), state, Set.of());
-      if (isKept || (!details.isEmpty() && !isOnlySubject)) {
-        String kind = span.family() + " " + Labels.kindOf(span.name(), Map.of());
-        steps.add(new Step(span, Type.STATE, kind, details));
+      String kind = span.family() + " " + Labels.kindOf(span.name(), Map.of());
+      Step step =
+          isChange
+              ? new Step(span, Type.STATE, kind, details)
+              : new Step(span, Type.ACTION, kind, "is still: " + details);
+      step.subject = kind + subject;
+      if (isKept || !details.isEmpty()) {
+        steps.add(step);
       }
     }
   }
@@ -123,7 +142,7 @@ final class NodeSteps {
       boolean isOpen = i + 1 == spans.size();
       long gap = (isOpen ? end : spans.get(i + 1).start()) - last.start();
       if (gap > limit && !DiagramSpan.isLifecycle(last.name())) {
-        add(last, "no spans for " + (isOpen ? "at least " : "") + Labels.duration(gap));
+        add(last, "no status for " + (isOpen ? "at least " : "") + Labels.duration(gap));
         steps.get(steps.size() - 1).at++;
       }
     }

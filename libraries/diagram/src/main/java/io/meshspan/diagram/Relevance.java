@@ -1,6 +1,7 @@
 package io.meshspan.diagram;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +50,15 @@ final class Relevance {
   /**
    * The related steps up to the last conflict, the most relevant first. Takes them oldest first.
    */
-  List<Step> rank(List<Step> steps) {
+  List<Step> rank(List<Step> steps, long earliest) {
     Step last = conflicts.get(conflicts.size() - 1);
     // A span's children explain the outcome that it has at its end.
     long end = last.at + last.span.end() - last.span.start();
-    List<Step> past = steps.stream().filter(it -> it.at <= end && isOfGroup(it.span)).toList();
+    List<Step> past =
+        steps.stream()
+            .filter(
+                it -> (it.at >= earliest || it.isConflict) && it.at <= end && isOfGroup(it.span))
+            .toList();
     List<Step> earlier =
         past.stream()
             .filter(it -> it.at < conflicts.get(0).at && isOwn(it) && isOfFamily(it))
@@ -62,6 +67,12 @@ final class Relevance {
         earlier.isEmpty()
             ? conflicts.get(0).at
             : earlier.get(Math.max(0, earlier.size() - LEAD)).at;
+    Map<String, Long> changedAt = new HashMap<>();
+    // Without a key, the nodes' last changes of state have led to the conflict.
+    earlier.stream()
+        .filter(it -> it.type == Diagram.Type.STATE && violation.per().isEmpty())
+        .forEach(it -> changedAt.put(it.from, it.at));
+    lead = changedAt.values().stream().reduce(lead, Math::min);
     long start =
         past.stream()
             .filter(it -> ancestors.contains(it.span.id()) || sharesKey(it))
@@ -104,7 +115,7 @@ final class Relevance {
   }
 
   /** An invariant of one family may compare the attributes of another. */
-  private boolean isOfFamily(Step step) {
+  boolean isOfFamily(Step step) {
     String family = step.span.family();
     return step.type == Diagram.Type.LIFECYCLE
         || DiagramSpan.isLifecycle(step.span.name())
@@ -112,7 +123,7 @@ final class Relevance {
         || violation.attribute().startsWith(family + ".");
   }
 
-  private boolean isOfGroup(DiagramSpan span) {
+  boolean isOfGroup(DiagramSpan span) {
     return violation.group().stream()
         .allMatch(
             key ->

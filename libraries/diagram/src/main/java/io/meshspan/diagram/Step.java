@@ -20,7 +20,14 @@ final class Step {
   long at;
 
   long sentAt;
+
+  /** For a state, what it is about. */
+  String subject = "";
+
+  /** How many equal steps it stands for, and the time of the last. */
   int count = 1;
+
+  long lastAt;
   boolean isConflict;
 
   Step(DiagramSpan span, Diagram.Type type, String kind, String text) {

@@ -8,12 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Derives messages and actions from spans. {@link NodeSteps} has the other rows. */
 final class Steps {
   /** A shorter action is a moment. */
   private static final long NOTABLE_NANOS = 1_000_000;
+
+  private static final Pattern NO_ANSWER =
+      Pattern.compile("unreachable|unanswered|unknown|timed?_?out");
 
   private final Map<DiagramSpan.Id, DiagramSpan> spans;
   private final Labels labels;
@@ -26,6 +30,12 @@ final class Steps {
 
   private final Set<List<String>> nodesOfTraces = new HashSet<>();
 
+  /** The traces with a span whose parent has not ended, or is missing. */
+  private final Set<String> openTraces = new HashSet<>();
+
+  /** A message that was sent after this may still be on its way. */
+  private final long settledAt;
+
   /**
    * @param isComplete whether no span is missing, so that a message without a receipt is lost
    */
@@ -33,16 +43,25 @@ final class Steps {
     this.spans = spans;
     this.labels = labels;
     this.isComplete = isComplete;
+    long end = 0;
+    long longestDelay = 0;
     for (DiagramSpan span : spans.values()) {
       span.parent().ifPresent(parents::add);
       nodesOfTraces.add(List.of(span.id().trace(), span.node()));
-      senderOf(span, spans)
-          .ifPresent(
-              it -> {
-                received.add(it.id());
-                withReceipts.add(it.name());
-              });
+      span.parent()
+          .filter(it -> !spans.containsKey(it))
+          .ifPresent(it -> openTraces.add(it.trace()));
+      end = Math.max(end, span.start());
+      for (DiagramSpan sender : senderOf(span, spans).stream().toList()) {
+        received.add(sender.id());
+        withReceipts.add(sender.name());
+        longestDelay =
+            Math.max(
+                longestDelay,
+                sender.kind() == DiagramSpan.Kind.OTHER ? 0 : span.start() - sender.start());
+      }
     }
+    settledAt = end - longestDelay;
   }
 
   /** Its parent, if that is on another node. */
@@ -60,7 +79,9 @@ final class Steps {
     if (sender.isPresent()) {
       steps.add(receipt(sender.get(), span));
     }
-    if (isSend && !parents.contains(span.id())) {
+    if (isSend
+        && !received.contains(span.id())
+        && (withReceipts.contains(span.name()) || !parents.contains(span.id()))) {
       steps.add(withoutReceipt(span));
     } else if (sender.isEmpty() && (isKept || !isSend || !received.contains(span.id()))) {
       steps.add(step(span, Type.ACTION, span.attributes(), span.node()));
@@ -95,17 +116,20 @@ final class Steps {
   }
 
   private Step withoutReceipt(DiagramSpan span) {
-    String peer =
-        labels
-            .peerOf(
-                span,
-                span.attributes(),
-                key -> !key.contains("source") && !key.contains("previous"))
-            .orElse("");
+    String peer = labels.peerOf(span.node(), span.attributes());
+    boolean isUnanswered =
+        span.error().isPresent()
+            || span.attributes().entrySet().stream()
+                .anyMatch(
+                    it ->
+                        it.getKey().endsWith("outcome")
+                            && NO_ANSWER.matcher(it.getValue()).matches());
+    boolean isLost =
+        isComplete && span.start() < settledAt && !openTraces.contains(span.id().trace());
     Type type =
         withReceipts.contains(span.name())
-            ? isComplete ? Type.LOST : Type.UNCONFIRMED
-            : peer.isEmpty() ? Type.ACTION : Type.MESSAGE;
+            ? isLost ? Type.LOST : Type.UNCONFIRMED
+            : peer.isEmpty() ? Type.ACTION : isUnanswered ? Type.UNCONFIRMED : Type.MESSAGE;
     Step step = step(span, type, span.attributes(), peer);
     step.to = type == Type.ACTION ? span.node() : peer;
     return step;
@@ -113,7 +137,13 @@ final class Steps {
 
   /** An event that names its {@code peer} is an answer, unless the peer's own spans show that. */
   private Optional<Step> ofEvent(DiagramSpan span, DiagramSpan.Event event) {
-    Optional<String> peer = labels.peerOf(span, event.attributes(), key -> key.endsWith(".peer"));
+    Optional<String> peer =
+        Optional.of(labels.peerOf(span.node(), event.attributes()))
+            .filter(
+                it ->
+                    !it.isEmpty()
+                        && event.attributes().keySet().stream()
+                            .anyMatch(key -> key.endsWith(".peer")));
     if (peer.filter(it -> nodesOfTraces.contains(List.of(span.id().trace(), it))).isPresent()) {
       return Optional.empty();
     }

@@ -30,11 +30,12 @@ final class DiagramTest {
   @Test
   void aMessageWithoutAReceiptIsLostOnlyIfNoSpanIsMissing() {
     run.deliver(null, "a", "b", 1, 1, "Ping");
-    run.send(null, "a", "b", 2, "Pong");
-    assertThat(run.rows()).last().isEqualTo("a → b LOST Pong");
+    run.send(null, "a", "b", 0, "Pong");
+    run.send(null, "a", "b", 2, "Late");
+    assertThat(run.rows()).contains("a → b LOST Pong", "a → b Late; no receipt recorded");
 
     run.isComplete = false;
-    assertThat(run.rows()).last().isEqualTo("a → b Pong; no receipt recorded");
+    assertThat(run.rows()).contains("a → b Pong; no receipt recorded");
   }
 
   @Test
@@ -87,8 +88,8 @@ final class DiagramTest {
     assertThat(run.rows())
         .containsExactly(
             "a is now: leader",
-            "a no spans for 16.0 s",
-            "a restart, without a stop before it",
+            "a no status for 16.0 s",
+            "a restart (no graceful shutdown)",
             "a is now: leader");
   }
 
@@ -159,7 +160,7 @@ final class DiagramTest {
             first.error(),
             List.of()));
 
-    assertThat(run.rows()).containsExactly("a step, 20000 times");
+    assertThat(run.rows()).containsExactly("a step, 20000 times in 20.0 s");
   }
 
   @Test
@@ -170,7 +171,8 @@ final class DiagramTest {
     run.act(null, "b", 400, "raft.leader_election", "raft.term=2");
 
     assertThat(run.rows())
-        .containsExactly("a commit: commit index 0, 500 times", "b leader election: term 2");
+        .containsExactly(
+            "a commit: commit index 0, 500 times in 499 ms", "b leader election: term 2");
     assertThat(run.text()).contains("differ only in their numbers");
   }
 
@@ -197,6 +199,7 @@ final class DiagramTest {
             100,
             "raft.grant",
             "raft.term=7; raft.candidate.id=a");
+    run.act(null, "c", -1, "mesh.node_start", "");
     run.act(null, "c", 150, "mesh.node_start", "");
     run.act(null, "d", 160, "raft.grant", "raft.term=7; raft.candidate.id=b");
     run.act(null, "d", 170, "raft.grant", "raft.term=8; raft.candidate.id=b");
@@ -217,13 +220,15 @@ final class DiagramTest {
 
     assertThat(run.rows())
         .containsExactly(
+            "c start",
             "a → c Ask",
             "c grant: candidate a, term 7 ← CONFLICT",
-            "c restart, without a stop before it",
+            "c restart (no graceful shutdown)",
             "d grant: candidate b, term 7",
             "b → c Ask",
             "c grant: candidate b, term 7 ← CONFLICT");
-    assertThat(run.text()).contains("The conflicting rows have the same term 7.", "Left out: ");
+    assertThat(run.text())
+        .contains("The conflicting rows have the same term 7.", "less relevant rows are omitted");
   }
 
   @Test
@@ -256,5 +261,88 @@ final class DiagramTest {
     assertThat(DiagramFormat.HTML.write(diagram, ZoneOffset.UTC))
         .containsOnlyOnce("</script>")
         .contains("\\u003c/script>", "class MessageDiagram", "--panel:");
+  }
+
+  @Test
+  void eachProcessHasOneRowThoughItReportsBeforeItsStartOrBesideAnother() {
+    for (int i = 0; i < 6; i++) {
+      run.processes.put("a", i == 2 || i == 3 || i == 5 ? "second" : "first");
+      run.act(null, "a", i, i == 1 || i == 3 ? "mesh.node_start" : "kv.step", "kv.index=" + i);
+    }
+
+    assertThat(run.rows())
+        .filteredOn(it -> it.contains("start"))
+        .containsExactly("a start", "a restart (no graceful shutdown)");
+  }
+
+  @Test
+  void aGroupOrALeaderIsNoReceiverAndAnUnansweredCallIsNotDelivered() {
+    List.of("2", "3").forEach(it -> run.act(null, it, 0, "kv.step", ""));
+    run.add(
+        null,
+        Kind.CLIENT,
+        "1",
+        1,
+        1,
+        "raft.log_replicate",
+        "raft.group.id=2; raft.leader.id=2; raft.follower.id=3;"
+            + " raft.replication.outcome=unreachable");
+
+    assertThat(run.rows())
+        .last()
+        .isEqualTo("1 → 3 log replicate: unreachable, group 2, leader 2; no receipt recorded");
+  }
+
+  @Test
+  void aClockThatStepsDoesNotShiftTheOthers() {
+    for (int i = 0; i < 20; i++) {
+      run.skews.put("b", i < 10 ? 0L : 2_000L);
+      for (String peer : List.of("b", "c")) {
+        run.deliver(
+            run.deliver(null, "a", peer, 100 * i, 100 * i + 2, "Ping" + i),
+            peer,
+            "a",
+            100 * i + 2,
+            100 * i + 4,
+            "Pong" + i);
+      }
+    }
+
+    assertThat(run.diagram().notes()).singleElement().asString().startsWith("The clock of b");
+  }
+
+  @Test
+  void aLaneBeginsWithTheStatesOfAllItsGroupsUnlessItHasStopped() {
+    for (String node : List.of("a", "b")) {
+      run.act(null, node, 0, "raft.status", "raft.role=leader; raft.group.id=x");
+      run.act(null, node, 1, "raft.status", "raft.role=follower; raft.group.id=y");
+    }
+    run.act(null, "b", 2, "mesh.node_stop", "");
+    run.send(null, "a", "b", 5, "Ping");
+    run.start = 3_000_000;
+
+    assertThat(run.diagram().lanes())
+        .extracting(Diagram.Lane::state)
+        .containsExactly("leader, group x; follower, group y", "stop");
+  }
+
+  @Test
+  void aDivergenceBeginsAtTheChangeOfStateAndKeepsItsLanesAmongManyNodes() {
+    for (int i = 0; i < 50; i++) {
+      run.act(null, "n" + i, 10, "kv.status", "kv.version=1");
+    }
+    run.act(null, "n49", 11, "kv.status", "kv.version=2");
+    for (int i = 0; i < 15; i++) {
+      run.act(null, "n49", 20 + i, "kv.apply", "kv.index=" + i);
+    }
+    var first = run.act(null, "n48", 50, "kv.status", "kv.version=1");
+    var second = run.act(null, "n49", 51, "kv.status", "kv.version=2");
+    run.violation =
+        Optional.of(
+            new Violation(Set.of(first.id(), second.id()), "kv.version", List.of(), List.of()));
+
+    assertThat(run.rows())
+        .contains("n49 is now: version 2")
+        .endsWith("n48 is still: version 1 ← CONFLICT", "n49 is still: version 2 ← CONFLICT");
   }
 }

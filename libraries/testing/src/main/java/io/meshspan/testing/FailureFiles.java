@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the message diagram and the spans of a failed assertion below the build's folder. */
@@ -82,7 +83,10 @@ final class FailureFiles {
         span.getName(),
         DiagramSpan.Kind.of(span.getKind().name()),
         node.isEmpty() ? "test" : node,
-        DiagramSpan.PROCESS_KEYS.stream().map(it -> History.text(span, it)).toList().toString(),
+        DiagramSpan.PROCESS_KEYS.stream()
+            .map(it -> History.text(span, it))
+            .collect(Collectors.joining(" "))
+            .strip(),
         span.getStartEpochNanos(),
         span.getEndEpochNanos(),
         textsOf(span.getAttributes()),

@@ -147,7 +147,7 @@ public final class MeshspanExtension
               ids.setSeed(new SplittableRandom(seed).nextLong());
               try {
                 run.accept(seed);
-              } catch (AssertionError | RuntimeException e) {
+              } catch (RuntimeException | Error e) {
                 throw new AssertionError(
                     "Seed "
                         + seed

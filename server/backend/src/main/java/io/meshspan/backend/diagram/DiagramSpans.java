@@ -13,11 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Converts stored spans for a diagram, with the nodes' usual names and without secrets. */
 final class DiagramSpans {
   private final NodeNames names;
   private final Map<Attribute, String> texts = new HashMap<>();
+
+  private final Map<String, String> maskedNames = new HashMap<>();
 
   private DiagramSpans(NodeNames names) {
     this.names = names;
@@ -45,13 +48,13 @@ final class DiagramSpans {
         span.parent()
             .map(it -> idOf(span.traceId(), it))
             .or(() -> span.links().stream().findFirst().map(it -> idOf(it.traceId(), it.spanId()))),
-        span.name(),
+        masked(span.name()),
         DiagramSpan.Kind.of(span.kind().name()),
-        names.apply(span),
+        masked(names.apply(span)),
         DiagramSpan.PROCESS_KEYS.stream()
             .map(it -> span.resource().text(it).orElse(""))
-            .toList()
-            .toString(),
+            .collect(Collectors.joining(" "))
+            .strip(),
         span.startEpochNanos(),
         span.endEpochNanos(),
         attributes,
@@ -59,6 +62,10 @@ final class DiagramSpans {
         span.events().stream()
             .map(it -> new DiagramSpan.Event(it.name(), it.epochNanos(), textsOf(it.attributes())))
             .toList());
+  }
+
+  private String masked(String name) {
+    return maskedNames.computeIfAbsent(name, Secrets::mask);
   }
 
   private Map<String, String> textsOf(List<Attribute> attributes) {

@@ -118,17 +118,7 @@ public final class Diagrams {
                 .ifPresent(
                     it -> it.spans(trace).forEach(span -> matches.add(DiagramSpans.idOf(span)))));
     query.mesh().filter(any -> spans.isEmpty()).ifPresent(reports::requireStored);
-    query
-        .group()
-        .ifPresent(
-            group ->
-                spans.removeIf(
-                    span ->
-                        span.attributes().stream()
-                            .anyMatch(
-                                it ->
-                                    GROUP.matcher(it.key()).matches()
-                                        && !it.value().text().equals(group))));
+    query.group().ifPresent(group -> spans.removeIf(span -> isOfOtherGroup(span, group)));
     Set<String> families =
         spans.stream()
             .filter(it -> matches.contains(DiagramSpans.idOf(it)))
@@ -229,6 +219,15 @@ public final class Diagrams {
         maxRows);
   }
 
+  private static boolean isOfOtherGroup(Span span, String group) {
+    List<String> own =
+        span.attributes().stream()
+            .filter(it -> GROUP.matcher(it.key()).matches())
+            .map(it -> it.value().text())
+            .toList();
+    return !own.isEmpty() && !own.contains(group);
+  }
+
   private List<Invariant> invariantsOf(Finding finding) {
     return reports.describer().kindOf(finding).invariants();
   }
@@ -263,7 +262,7 @@ public final class Diagrams {
     SpanPredicate all =
         new SpanPredicate.Any(List.of(wanted, new SpanPredicate.OnName(DiagramSpan::isLifecycle)));
     queries.scan(
-        new TraceFilter(range.startingEarlier(LEAD), all),
+        new TraceFilter(range.widenedBy(LEAD / 2).startingEarlier(LEAD / 2), all),
         TraceVisitor.asLongAs(
             () -> System.nanoTime() < deadline,
             trace -> {
@@ -276,7 +275,7 @@ public final class Diagrams {
             }));
     if (spans.size() >= MAX_SPANS || System.nanoTime() >= deadline) {
       notes.add(
-          "Cut: traces that began before %s were not read. Choose a shorter time."
+          "Cut: traces that began before %s were not read. Narrow the range."
               .formatted(Instant.EPOCH.plusNanos(oldest[0]).truncatedTo(ChronoUnit.SECONDS)));
     }
   }

@@ -112,7 +112,13 @@ public final class RecordedReports implements AutoCloseable {
                       () ->
                           diagrams.ofRange(
                               new DiagramQuery(
-                                  range, mesh, family, group, filter.map(TraceQl::parse)),
+                                  new TimeRange(
+                                      scope.since().orElse(0L),
+                                      scope.until().orElse(Long.MAX_VALUE)),
+                                  mesh,
+                                  family,
+                                  group,
+                                  filter.map(TraceQl::parse)),
                               rows)),
               ZoneId.systemDefault());
         });

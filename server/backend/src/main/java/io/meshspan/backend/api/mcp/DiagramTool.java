@@ -19,8 +19,8 @@ record DiagramTool(FindingSource live, SettingsSource settings) {
     return List.of(
         new Tool(
             "diagram",
-            "What each node sent, did and believed, across traces and in causal order. For an"
-                + " election, or the messages that led to a violated invariant.",
+            "The messages, actions and state changes of each node, across traces and in causal"
+                + " order. For an election, or the messages that led to a violated invariant.",
             Tool.withRange(
                 Tool.Parameter.optional(
                     "incident",

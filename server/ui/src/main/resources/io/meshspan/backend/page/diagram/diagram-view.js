@@ -87,7 +87,7 @@ class DiagramView extends LitElement {
     return html`<h1>
         Messages of <a href=${pathTo(`/incident/${encodeURIComponent(incident)}`)}>incident ${incident}</a>
       </h1>
-      ${times.length > 0 ? html`<a href=${pathTo('/diagram', range())}>All messages of this time</a>` : ''}`;
+      ${times.length > 0 ? html`<a href=${pathTo('/diagram', range())}>All messages in this range</a>` : ''}`;
   }
 
   /** @param {(change: Record<string, string>) => void} write */

@@ -145,7 +145,7 @@ export class MessageDiagram extends HTMLElement {
     this.#root.replaceChildren(
       element('h2', '', diagram.title),
       ...diagram.notes.map(note => element('p', '', note)),
-      element('p', '', diagram.rows.length > 0 ? 'Click a row to see its causes.' : 'No spans of protocols match.'),
+      element('p', '', diagram.rows.length > 0 ? 'Click a row to see its causes.' : 'No protocol spans match.'),
       element(
         'div',
         'kinds',
@@ -226,7 +226,9 @@ export class MessageDiagram extends HTMLElement {
   #drawHead(top, width) {
     const {lanes, rows} = this.#diagram;
     const cells = lanes.map(({node, state}, lane) => {
-      const latest = rows.findLast((row, index) => index < top && row.type === 'state' && row.from === lane);
+      const latest = rows.findLast(
+        (row, index) => index < top && ['state', 'lifecycle'].includes(row.type) && row.from === lane,
+      );
       const text = latest?.text.replace(/^is now: /, '') ?? state;
       const cell = element(
         'div',
