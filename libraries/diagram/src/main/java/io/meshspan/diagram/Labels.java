@@ -171,7 +171,7 @@ final class Labels {
     String first = own.substring(0, own.indexOf('.') + 1);
     own =
         !first.isEmpty()
-                && (name.replace('_', '.') + ".").contains("." + first)
+                && (name.replace('_', '.') + ".").contains("." + first.replace('_', '.'))
                 && !own.endsWith(".index")
             ? own.substring(first.length())
             : own;

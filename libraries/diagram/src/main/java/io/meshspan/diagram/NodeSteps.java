@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class NodeSteps {
   /** These say what a status is about. */
   private static final Pattern SUBJECT =
-      Pattern.compile(".*\\.(group\\.id|peer\\.id|chain\\.id|key|name|directory)");
+      Pattern.compile("(?!thread|code).*\\.(group\\.id|peer\\.id|chain\\.id|key|name|directory)");
 
   /** Other numbers are measures or positions, which differ in most reports. */
   private static final Pattern STATE =
@@ -28,7 +28,7 @@ final class NodeSteps {
   private final Labels labels;
   private final Predicate<String> isCompared;
   private final List<Step> steps = new ArrayList<>();
-  private final Map<List<Object>, Map<String, String>> states = new HashMap<>();
+  private final Map<String, String> states = new HashMap<>();
   private final Map<String, Boolean> isOfState = new HashMap<>();
 
   private final Set<String> processes = new HashSet<>();
@@ -95,29 +95,29 @@ final class NodeSteps {
                     && Labels.isNumeric(it.getValue()));
     Map<String, String> subject = new TreeMap<>(state);
     subject.keySet().removeIf(SUBJECT.asMatchPredicate().negate());
-    boolean isChange = !state.equals(states.put(List.of(span.name(), subject), state));
-    boolean isOnlySubject =
-        state.keySet().stream()
-            .allMatch(it -> subject.containsKey(it) || DiagramSpan.NODE_KEYS.contains(it));
-    if (isKept || (isChange && !isOnlySubject)) {
-      // Its role says so already.
-      state
-          .entrySet()
-          .removeIf(
-              it ->
-                  it.getKey().endsWith("leader.id")
-                      && !isCompared.test(it.getKey())
-                      && labels.nodeOf(it.getKey(), it.getValue()).equals(span.node()));
-      String details = labels.describe(span.name(), state, Set.of());
-      String kind = span.family() + " " + Labels.kindOf(span.name(), Map.of());
+    if (!isKept
+        && state.keySet().stream()
+            .allMatch(it -> subject.containsKey(it) || DiagramSpan.NODE_KEYS.contains(it))) {
+      return;
+    }
+    // Its role says so already.
+    state
+        .entrySet()
+        .removeIf(
+            it ->
+                it.getKey().endsWith("leader.id")
+                    && !isCompared.test(it.getKey())
+                    && labels.nodeOf(it.getKey(), it.getValue()).equals(span.node()));
+    String kind = span.family() + " " + Labels.kindOf(span.name(), Map.of());
+    String text = labels.describe(span.name(), state, Set.of());
+    boolean isChange = !text.equals(states.put(kind + subject, text)) && !text.isEmpty();
+    if (isChange || isKept) {
       Step step =
           isChange
-              ? new Step(span, Type.STATE, kind, details)
-              : new Step(span, Type.ACTION, kind, "is still: " + details);
+              ? new Step(span, Type.STATE, kind, text)
+              : new Step(span, Type.ACTION, kind, "is still: " + text);
       step.subject = kind + subject;
-      if (isKept || !details.isEmpty()) {
-        steps.add(step);
-      }
+      steps.add(step);
     }
   }
 

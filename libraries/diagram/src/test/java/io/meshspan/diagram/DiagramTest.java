@@ -70,7 +70,12 @@ final class DiagramTest {
           "a",
           i,
           "raft.status",
-          "raft.role=follower; raft.commit.index=" + i + "; raft.term=" + (i < 6 ? 1 : 2));
+          "raft.role=follower; thread.name=pool-"
+              + i
+              + "; raft.commit.index="
+              + i
+              + "; raft.term="
+              + (i < 6 ? 1 : 2));
     }
     run.start = 3_000_000;
 
