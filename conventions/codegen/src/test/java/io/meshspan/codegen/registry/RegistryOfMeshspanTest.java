@@ -29,7 +29,7 @@ class RegistryOfMeshspanTest {
                 Map.entry("dao", 4),
                 Map.entry("ebpf", 4),
                 Map.entry("fl", 4),
-                Map.entry("raft", 9),
+                Map.entry("raft", 10),
                 Map.entry("replication", 13),
                 Map.entry("crdt", 3),
                 Map.entry("contract", 2)));

@@ -187,7 +187,7 @@ final class McpTest {
   void allToolsAreReadOnlyAndTheSmallestComesFirst() {
     List<McpSchema.Tool> tools = client.listTools().tools();
 
-    assertThat(tools).hasSize(19).allMatch(tool -> tool.annotations().readOnlyHint());
+    assertThat(tools).hasSize(20).allMatch(tool -> tool.annotations().readOnlyHint());
     assertThat(tools.get(0).name()).isEqualTo("findings");
   }
 
@@ -290,7 +290,7 @@ final class McpTest {
             .filter(tool -> ((Map<?, ?>) tool.inputSchema().get("properties")).containsKey("start"))
             .toList();
 
-    assertThat(tools).hasSize(13);
+    assertThat(tools).hasSize(14);
     for (McpSchema.Tool tool : tools) {
       Map<String, Object> arguments = new HashMap<>(Map.of("start", "7d", "end", "now-1m"));
       ((List<?>) tool.inputSchema().get("required"))
