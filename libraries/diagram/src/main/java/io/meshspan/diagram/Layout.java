@@ -49,10 +49,10 @@ final class Layout {
     all.stream()
         .sorted(Comparator.comparingLong(DiagramSpan::start).thenComparing(it -> it.id().span()))
         .forEach(it -> spans.putIfAbsent(it.id(), it));
-    Predicate<String> isCompared =
-        key -> request.violation().filter(it -> it.compares(key)).isPresent();
-    Predicate<DiagramSpan> isConflict =
-        span -> request.violation().filter(it -> it.spans().contains(span.id())).isPresent();
+    Violation violation =
+        request.violation().orElse(new Violation(Set.of(), "", List.of(), List.of()));
+    Predicate<String> isCompared = violation::compares;
+    Predicate<DiagramSpan> isConflict = span -> violation.spans().contains(span.id());
     labels = new Labels(spans.values(), isCompared);
     long end = spans.values().stream().mapToLong(DiagramSpan::start).max().orElse(0);
     Clocks clocks = new Clocks(spans);
@@ -145,12 +145,14 @@ final class Layout {
     Map<String, String> states =
         new TreeMap<>(comparing((String it) -> it.startsWith("mesh ")).thenComparing(it -> it));
     for (Step each : before) {
-      if (each.from.equals(node) && each.type == Diagram.Type.LIFECYCLE) {
-        boolean isDown = !each.text.contains("start");
-        states.keySet().removeIf(it -> it.isEmpty() || !each.text.startsWith("no status"));
-        states.compute("", (key, old) -> isDown ? each.text : null);
-      } else if (each.from.equals(node) && each.type == Diagram.Type.STATE && isShown.test(each)) {
-        states.remove("");
+      if (!each.from.equals(node)) {
+        continue;
+      }
+      // A silence with a length has ended.
+      if (each.type == Diagram.Type.LIFECYCLE && !each.text.matches("no status for \\d.*")) {
+        states.clear();
+        states.compute("", (key, old) -> each.text.contains("start") ? null : each.text);
+      } else if (each.type == Diagram.Type.STATE && isShown.test(each)) {
         states.put(each.subject, each.text);
       }
     }
@@ -191,18 +193,12 @@ final class Layout {
   private List<Step> ofRange() {
     Predicate<Step> isWanted =
         it -> request.isWanted().test(it.span) || request.isWanted().test(it.sender);
-    List<Step> inRange =
-        steps.stream().filter(it -> it.at >= request.start() && it.at <= request.end()).toList();
     Set<String> nodes =
         steps.stream().filter(isWanted).map(it -> it.span.node()).collect(Collectors.toSet());
     List<Step> wanted =
-        inRange.stream()
-            .filter(
-                it ->
-                    isWanted.test(it)
-                        || ((it.type == Diagram.Type.LIFECYCLE
-                                || DiagramSpan.isLifecycle(it.span.name()))
-                            && nodes.contains(it.from)))
+        steps.stream()
+            .filter(it -> it.at >= request.start() && it.at <= request.end())
+            .filter(isWanted.or(it -> it.isOfProcess() && nodes.contains(it.from)))
             .toList();
     List<Step> shown = fold(wanted, DURATION);
     if (shown.size() > request.maxRows()) {

@@ -117,8 +117,7 @@ final class Relevance {
   /** An invariant of one family may compare the attributes of another. */
   boolean isOfFamily(Step step) {
     String family = step.span.family();
-    return step.type == Diagram.Type.LIFECYCLE
-        || DiagramSpan.isLifecycle(step.span.name())
+    return step.isOfProcess()
         || family.equals(example.family())
         || violation.attribute().startsWith(family + ".");
   }

@@ -41,6 +41,10 @@ final class Step {
     at = span.start();
   }
 
+  boolean isOfProcess() {
+    return type == Diagram.Type.LIFECYCLE || DiagramSpan.isLifecycle(span.name());
+  }
+
   /** Whether it shows how a node is, rather than what it does. */
   boolean isContext() {
     return type == Diagram.Type.STATE || type == Diagram.Type.LIFECYCLE;

@@ -93,14 +93,14 @@ final class Steps {
   }
 
   private Step receipt(DiagramSpan sender, DiagramSpan span) {
-    boolean isSame = sender.name().equals(span.name());
-    Map<String, String> attributes = new HashMap<>(isSame ? sender.attributes() : Map.of());
+    Map<String, String> sent = sender.name().equals(span.name()) ? sender.attributes() : Map.of();
+    Map<String, String> attributes = new HashMap<>(sent);
     attributes.putAll(span.attributes());
     Step step = step(span, Type.MESSAGE, attributes, sender.node());
     step.from = sender.node();
     step.sender = sender;
     // The answer may have been lost.
-    Map<String, String> outcomes = new HashMap<>(isSame ? sender.attributes() : Map.of());
+    Map<String, String> outcomes = new HashMap<>(sent);
     outcomes
         .entrySet()
         .removeIf(

@@ -72,6 +72,9 @@ function shape(tag, attributes, ...children) {
 
 const millisOf = (/** @type {Row} */ row) => Number(BigInt(row.atUnixNano) / 1_000_000n);
 
+/** A silence with a length has ended, so it is no state. @param {Row} row */
+const isState = ({type, text}) => type === 'state' || (type === 'lifecycle' && !/^no status for \d/.test(text));
+
 /** The lane on which a row happens. @param {Row} row */
 const laneOf = row => (row.type === 'message' ? row.to : row.from);
 
@@ -226,9 +229,7 @@ export class MessageDiagram extends HTMLElement {
   #drawHead(top, width) {
     const {lanes, rows} = this.#diagram;
     const cells = lanes.map(({node, state}, lane) => {
-      const latest = rows.findLast(
-        (row, index) => index < top && ['state', 'lifecycle'].includes(row.type) && row.from === lane,
-      );
+      const latest = rows.findLast((row, index) => index < top && isState(row) && row.from === lane);
       const text = latest?.text.replace(/^is now: /, '') ?? state;
       const cell = element(
         'div',
