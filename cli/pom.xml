@@ -152,10 +152,11 @@
                   <includes><include>org/locationtech/jts/geom/**</include><include>org/locationtech/jts/io/**</include></includes>
                 </filter>
                 <filter>
-                  <!-- The sources of its generated messages, and the parts of OTLP that its clients' metrics do not use. -->
+                  <!-- The sources of its generated messages, their JSON for a broker's request log, and the parts of OTLP that its clients' metrics do not use. -->
                   <artifact>org.apache.kafka:kafka-clients</artifact>
                   <excludes>
                     <exclude>common/message/**</exclude>
+                    <exclude>org/apache/kafka/common/message/*JsonConverter*</exclude>
                     <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/collector/**</exclude>
                     <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/logs/**</exclude>
                     <exclude>org/apache/kafka/shaded/io/opentelemetry/proto/profiles/**</exclude>
