@@ -32,7 +32,7 @@ styles.replaceSync(`
   svg { position: absolute; left: 0; pointer-events: none; }
   .row { position: absolute; left: 0; right: 0; display: flex; align-items: center; height: ${ROW}px; box-sizing: border-box; }
   .row:hover { background: var(--hover); }
-  .row.gap { border-top: 2px dotted var(--field-line); }
+  .row.gap { box-shadow: inset 0 2px 0 var(--shade-4); }
   .row.chosen { background: var(--chosen); }
   .row.conflict { background: var(--error-wash); }
   .row.conflict button { color: var(--error); font-weight: 600; }
