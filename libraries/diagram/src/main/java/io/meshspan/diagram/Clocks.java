@@ -17,7 +17,7 @@ final class Clocks {
 
   private final Map<DiagramSpan.Id, DiagramSpan> spans;
   private final Map<String, Long> offsets = new TreeMap<>();
-  private final Map<DiagramSpan, Long> starts = new IdentityHashMap<>();
+  private final IdentityHashMap<DiagramSpan, Long> starts = new IdentityHashMap<>();
 
   Clocks(Map<DiagramSpan.Id, DiagramSpan> spans) {
     this.spans = spans;

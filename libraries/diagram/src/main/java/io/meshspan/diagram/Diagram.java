@@ -26,7 +26,7 @@ public record Diagram(String title, List<Lane> lanes, List<Row> rows, List<Strin
   public record Lane(String node, String state) {}
 
   /** What a row shows. */
-  public enum Type {
+  public enum RowType {
     MESSAGE,
     /** A message that has certainly not arrived. */
     LOST,
@@ -45,7 +45,7 @@ public record Diagram(String title, List<Lane> lanes, List<Row> rows, List<Strin
    * @param sentAfter the index of the last row before the message was sent; -1 for none
    */
   public record Row(
-      Type type,
+      RowType type,
       long at,
       int from,
       int to,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.meshspan.diagram.Diagram.Row;
-import io.meshspan.diagram.Diagram.Type;
+import io.meshspan.diagram.Diagram.RowType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -99,7 +99,7 @@ public enum DiagramFormat {
           default -> "";
         }
         + row.text()
-        + (row.type() == Type.UNCONFIRMED ? "; no receipt recorded" : "")
+        + (row.type() == RowType.UNCONFIRMED ? "; no receipt recorded" : "")
         + (row.delayNanos() >= 1_000_000
             ? " (sent " + Labels.duration(row.delayNanos()) + " earlier)"
             : "")
@@ -120,7 +120,8 @@ public enum DiagramFormat {
     }
     for (Row row : diagram.rows()) {
       String what = time("HH:mm:ss.SSS ", row.at(), zone) + entities(sentence(row));
-      String arrow = row.type() == Type.MESSAGE ? "->>" : row.type() == Type.LOST ? "-x" : "-->>";
+      String arrow =
+          row.type() == RowType.MESSAGE ? "->>" : row.type() == RowType.LOST ? "-x" : "-->>";
       text.append(
           row.from() == row.to() || row.to() < 0
               ? "  Note over n%s: %s\n".formatted(row.from(), what)

@@ -51,7 +51,7 @@ public record DiagramSpan(
 
   /** Whether spans with this name show that a process starts, ends or pauses. */
   public static boolean isLifecycle(String name) {
-    return name.startsWith("mesh.node_") && !name.equals("mesh.node_discovery")
+    return (name.startsWith("mesh.node_") && !name.equals("mesh.node_discovery"))
         || name.equals("runtime.exit");
   }
 

@@ -71,7 +71,7 @@ final class Layout {
     for (Step each : steps) {
       clocks.correct(each);
       each.isConflict =
-          each.type != Diagram.Type.LIFECYCLE
+          each.type != Diagram.RowType.LIFECYCLE
               && isConflict.test(each.span)
               && marked.add(each.span.id());
     }
@@ -126,7 +126,7 @@ final class Layout {
                   + (each.count > 1
                       ? ", " + each.count + " times in " + Labels.duration(each.lastAt - each.at)
                       : ""),
-              each.type != Diagram.Type.LIFECYCLE && each.span.error().isPresent(),
+              each.type != Diagram.RowType.LIFECYCLE && each.span.error().isPresent(),
               each.isConflict,
               each.span.id()));
     }
@@ -149,10 +149,10 @@ final class Layout {
         continue;
       }
       // A silence with a length has ended.
-      if (each.type == Diagram.Type.LIFECYCLE && !each.text.matches("no status for \\d.*")) {
+      if (each.type == Diagram.RowType.LIFECYCLE && !each.text.matches("no status for \\d.*")) {
         states.clear();
         states.compute("", (key, old) -> each.text.contains("start") ? null : each.text);
-      } else if (each.type == Diagram.Type.STATE && isShown.test(each)) {
+      } else if (each.type == Diagram.RowType.STATE && isShown.test(each)) {
         states.put(each.subject, each.text);
       }
     }
@@ -242,7 +242,7 @@ final class Layout {
       periods.merge(each.from, each.isContext() || each.isConflict ? 1 : 0, Integer::sum);
       int period =
           periods.get(each.from)
-              + (each.type == Diagram.Type.MESSAGE ? periods.getOrDefault(each.to, 0) : 0);
+              + (each.type == Diagram.RowType.MESSAGE ? periods.getOrDefault(each.to, 0) : 0);
       String text = ignored.matcher(each.text).replaceAll("");
       each.count = 1;
       equal

@@ -1,6 +1,6 @@
 package io.meshspan.diagram;
 
-import io.meshspan.diagram.Diagram.Type;
+import io.meshspan.diagram.Diagram.RowType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,7 +66,7 @@ final class NodeSteps {
         steps.add(
             new Step(
                 span,
-                Type.ACTION,
+                RowType.ACTION,
                 "pause",
                 "pause (for " + Labels.duration(span.end() - span.start()) + ")"));
       } else if (DiagramSpan.isLifecycle(span.name()) && !isStart && !hasStopped) {
@@ -81,7 +81,7 @@ final class NodeSteps {
   }
 
   private void add(DiagramSpan span, String text) {
-    steps.add(new Step(span, Type.LIFECYCLE, "lifecycle", text));
+    steps.add(new Step(span, RowType.LIFECYCLE, "lifecycle", text));
   }
 
   private void addStatus(DiagramSpan span, boolean isKept) {
@@ -114,8 +114,8 @@ final class NodeSteps {
     if (isChange || isKept) {
       Step step =
           isChange
-              ? new Step(span, Type.STATE, kind, text)
-              : new Step(span, Type.ACTION, kind, "is still: " + text);
+              ? new Step(span, RowType.STATE, kind, text)
+              : new Step(span, RowType.ACTION, kind, "is still: " + text);
       step.subject = kind + subject;
       steps.add(step);
     }

@@ -34,7 +34,7 @@ final class Relevance {
             .filter(
                 it ->
                     it.isConflict
-                        || (it.type == Diagram.Type.ACTION
+                        || (it.type == Diagram.RowType.ACTION
                             && isOwn(it)
                             && isOfGroup(it.span)
                             && sharesKey(it)))
@@ -70,7 +70,7 @@ final class Relevance {
     Map<String, Long> changedAt = new HashMap<>();
     // Without a key, the nodes' last changes of state have led to the conflict.
     earlier.stream()
-        .filter(it -> it.type == Diagram.Type.STATE && violation.per().isEmpty())
+        .filter(it -> it.type == Diagram.RowType.STATE && violation.per().isEmpty())
         .forEach(it -> changedAt.put(it.from, it.at));
     lead = changedAt.values().stream().reduce(lead, Math::min);
     long start =
@@ -133,7 +133,8 @@ final class Relevance {
   /** Keys match by their last word, as a log index does a commit index. */
   private boolean sharesKey(Step step) {
     Map<String, String> attributes = step.span.attributes();
-    for (String key : step.type == Diagram.Type.LIFECYCLE ? List.<String>of() : violation.per()) {
+    for (String key :
+        step.type == Diagram.RowType.LIFECYCLE ? List.<String>of() : violation.per()) {
       String value = example.attributes().getOrDefault(key, "");
       String word = key.substring(Math.max(0, key.lastIndexOf('.')));
       boolean isIndex = value.matches("\\d{1,18}") && !word.equals(".id");

@@ -7,7 +7,7 @@ final class Step {
   /** The span that has sent its message; its own span otherwise. */
   DiagramSpan sender;
 
-  Diagram.Type type;
+  Diagram.RowType type;
   String kind;
   String text;
 
@@ -30,7 +30,7 @@ final class Step {
   long lastAt;
   boolean isConflict;
 
-  Step(DiagramSpan span, Diagram.Type type, String kind, String text) {
+  Step(DiagramSpan span, Diagram.RowType type, String kind, String text) {
     this.span = span;
     this.type = type;
     this.kind = kind;
@@ -42,11 +42,11 @@ final class Step {
   }
 
   boolean isOfProcess() {
-    return type == Diagram.Type.LIFECYCLE || DiagramSpan.isLifecycle(span.name());
+    return type == Diagram.RowType.LIFECYCLE || DiagramSpan.isLifecycle(span.name());
   }
 
   /** Whether it shows how a node is, rather than what it does. */
   boolean isContext() {
-    return type == Diagram.Type.STATE || type == Diagram.Type.LIFECYCLE;
+    return type == Diagram.RowType.STATE || type == Diagram.RowType.LIFECYCLE;
   }
 }

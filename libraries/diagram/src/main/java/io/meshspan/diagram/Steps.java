@@ -1,6 +1,6 @@
 package io.meshspan.diagram;
 
-import io.meshspan.diagram.Diagram.Type;
+import io.meshspan.diagram.Diagram.RowType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -84,7 +84,7 @@ final class Steps {
         && (withReceipts.contains(span.name()) || !parents.contains(span.id()))) {
       steps.add(withoutReceipt(span));
     } else if (sender.isEmpty() && (isKept || !isSend || !received.contains(span.id()))) {
-      steps.add(step(span, Type.ACTION, span.attributes(), span.node()));
+      steps.add(step(span, RowType.ACTION, span.attributes(), span.node()));
     }
     span.events().stream()
         .filter(it -> Labels.isTyped(it.name()))
@@ -96,7 +96,7 @@ final class Steps {
     Map<String, String> sent = sender.name().equals(span.name()) ? sender.attributes() : Map.of();
     Map<String, String> attributes = new HashMap<>(sent);
     attributes.putAll(span.attributes());
-    Step step = step(span, Type.MESSAGE, attributes, sender.node());
+    Step step = step(span, RowType.MESSAGE, attributes, sender.node());
     step.from = sender.node();
     step.sender = sender;
     // The answer may have been lost.
@@ -126,12 +126,14 @@ final class Steps {
                             && NO_ANSWER.matcher(it.getValue()).matches());
     boolean isLost =
         isComplete && span.start() < settledAt && !openTraces.contains(span.id().trace());
-    Type type =
+    RowType type =
         withReceipts.contains(span.name())
-            ? isLost ? Type.LOST : Type.UNCONFIRMED
-            : peer.isEmpty() ? Type.ACTION : isUnanswered ? Type.UNCONFIRMED : Type.MESSAGE;
+            ? isLost ? RowType.LOST : RowType.UNCONFIRMED
+            : peer.isEmpty()
+                ? RowType.ACTION
+                : isUnanswered ? RowType.UNCONFIRMED : RowType.MESSAGE;
     Step step = step(span, type, span.attributes(), peer);
-    step.to = type == Type.ACTION ? span.node() : peer;
+    step.to = type == RowType.ACTION ? span.node() : peer;
     return step;
   }
 
@@ -151,13 +153,14 @@ final class Steps {
     String details =
         labels.describe(event.name(), event.attributes(), Set.of(peer.orElse(span.node())));
     Step step =
-        new Step(span, peer.isPresent() ? Type.MESSAGE : Type.ACTION, kind, joined(kind, details));
+        new Step(
+            span, peer.isPresent() ? RowType.MESSAGE : RowType.ACTION, kind, joined(kind, details));
     step.from = peer.orElse(span.node());
     step.at = Math.max(span.start(), Math.min(event.at(), span.end() - 1));
     return Optional.of(step);
   }
 
-  private Step step(DiagramSpan span, Type type, Map<String, String> attributes, String peer) {
+  private Step step(DiagramSpan span, RowType type, Map<String, String> attributes, String peer) {
     String kind = Labels.kindOf(span.name(), attributes);
     String details =
         labels.describe(
@@ -168,7 +171,7 @@ final class Steps {
     String text =
         joined(kind, details)
             + (span.error().isPresent() ? "; " + errorOf(span) : "")
-            + (nanos >= NOTABLE_NANOS && (type == Type.ACTION || !Labels.isTyped(span.name()))
+            + (nanos >= NOTABLE_NANOS && (type == RowType.ACTION || !Labels.isTyped(span.name()))
                 ? " (for " + Labels.duration(nanos) + ")"
                 : "");
     return new Step(span, type, kind, text);

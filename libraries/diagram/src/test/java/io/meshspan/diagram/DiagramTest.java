@@ -133,9 +133,9 @@ final class DiagramTest {
   void aServerWhoseClockIsAheadIsFoundByItsAnswers() {
     run.skews.put("b", 5_000L);
     for (int i = 0; i < 3; i++) {
-      var call = run.add(null, Kind.CLIENT, "a", 100 * i, 100 * i + 4, "kv.put", "kv.index=" + i);
-      run.add(call, Kind.OTHER, "b", 100 * i + 1, 100 * i + 3, "kv.put", "");
-      run.act(null, "a", 100 * i + 5, "kv.commit", "kv.index=" + i);
+      var call = run.add(null, Kind.CLIENT, "a", 100L * i, 100L * i + 4, "kv.put", "kv.index=" + i);
+      run.add(call, Kind.OTHER, "b", 100L * i + 1, 100L * i + 3, "kv.put", "");
+      run.act(null, "a", 100L * i + 5, "kv.commit", "kv.index=" + i);
     }
 
     assertThat(run.diagram().rows())
@@ -304,11 +304,11 @@ final class DiagramTest {
       run.skews.put("b", i < 10 ? 0L : 2_000L);
       for (String peer : List.of("b", "c")) {
         run.deliver(
-            run.deliver(null, "a", peer, 100 * i, 100 * i + 2, "Ping" + i),
+            run.deliver(null, "a", peer, 100L * i, 100L * i + 2, "Ping" + i),
             peer,
             "a",
-            100 * i + 2,
-            100 * i + 4,
+            100L * i + 2,
+            100L * i + 4,
             "Pong" + i);
       }
     }

@@ -1,6 +1,5 @@
 package io.meshspan.diagram;
 
-import io.meshspan.diagram.DiagramSpan.Id;
 import io.meshspan.diagram.DiagramSpan.Kind;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class Run {
     long skew = skews.getOrDefault(node, 0L);
     spans.add(
         new DiagramSpan(
-            new Id(parent == null ? id : parent.id().trace(), id),
+            new DiagramSpan.Id(parent == null ? id : parent.id().trace(), id),
             Optional.ofNullable(parent).map(DiagramSpan::id),
             name,
             kind,

@@ -206,6 +206,8 @@ public record ChangeReports(
   }
 
   /**
+   * Rejects a misspelled name.
+   *
    * @throws NotFoundException if the cluster has no spans at any time
    */
   public void requireStored(MeshId mesh) {

@@ -78,6 +78,8 @@ public final class Diagrams {
   }
 
   /**
+   * Shows the spans of a time range.
+   *
    * @throws NotFoundException if the cluster or the family is unknown
    */
   public Diagram ofRange(DiagramQuery query, int maxRows) {

@@ -71,6 +71,8 @@ public final class RecordedReports implements AutoCloseable {
   }
 
   /**
+   * Writes a change report.
+   *
    * @param format {@code json}, {@code prompt}, {@code summary} or {@code text}, as in the route
    * @throws NoSuchElementException if the scope or the service has no spans
    */
@@ -90,6 +92,8 @@ public final class RecordedReports implements AutoCloseable {
   }
 
   /**
+   * Writes a message diagram.
+   *
    * @throws NoSuchElementException if the scope has no spans, or the family or filter is invalid
    */
   public String diagram(
