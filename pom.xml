@@ -23,6 +23,7 @@
     <module>conventions/maven-plugin</module>
     <module>libraries/append-log</module>
     <module>libraries/diagram</module>
+    <module>libraries/linearizability</module>
     <module>libraries/api</module>
     <module>libraries/testing</module>
     <module>libraries/kotlin</module>
@@ -155,6 +156,7 @@
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-codegen</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-maven-plugin</artifactId><version>${project.version}</version><type>pom</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagram</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-linearizability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-log</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId><version>${project.version}</version></dependency>

@@ -94,7 +94,7 @@ final class ModuleDependenciesTest {
     assertThat(ofMainCodeIn("server"))
         .allMatch(
             each ->
-                each.isTo("server", "conventions", "libraries/append-log", "libraries/diagram"));
+                each.isTo("server", "conventions", "libraries/append-log", "libraries/diagram", "libraries/linearizability"));
   }
 
   @Test
