@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class AnchoredClock {
   private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long MAX_ERROR_NANOS = 10_000;
 
   private volatile Anchor anchor = read();
 
@@ -23,9 +24,15 @@ final class AnchoredClock {
     return current;
   }
 
+  /** Tries again after a pause between the readings, which would shift a trace by its length. */
   private static Anchor read() {
-    long tick = System.nanoTime();
-    return new Anchor(tick, Clock.getDefault().now() - tick);
+    for (int attempt = 1; ; attempt++) {
+      long tick = System.nanoTime();
+      long offset = Clock.getDefault().now() - tick;
+      if (System.nanoTime() - tick < MAX_ERROR_NANOS || attempt == 3) {
+        return new Anchor(tick, offset);
+      }
+    }
   }
 
   /** A simultaneous reading of both clocks. */
