@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagram</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-linearizability</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId></dependency>
     <!-- what it extends: here for users' tests, not for ours alone -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>

@@ -19,6 +19,7 @@
 
   <dependencies>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-diagram</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-linearizability</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-store-clickhouse</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-query</artifactId></dependency>

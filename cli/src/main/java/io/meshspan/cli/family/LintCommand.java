@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
     header = "Checks spans against their families.",
     description =
         "Lists for each sender: missing attributes, wrong types and span kinds, unknown names and"
-            + " values, and clocks that are off. Then checks the families' invariants. Exits with 1"
-            + " if there is a problem, or if no span is of a known family. The web UI shows the"
+            + " values, and clocks that are off. Then checks the families' invariants, and whether"
+            + " client calls are linearizable. Exits with 1 if there is a problem, or if no span is of a known family. The web UI shows the"
             + " senders' problems for received spans, under Ingest.",
     footer = {"  meshspan lint spans.jsonl", "  meshspan lint --families families spans.jsonl"})
 public final class LintCommand implements Callable<Integer> {
@@ -63,7 +63,6 @@ public final class LintCommand implements Callable<Integer> {
           "the spans do not fit the heap: check fewer files, or set JAVA_TOOL_OPTIONS=-Xmx4g");
     }
     PrintWriter out = spec.commandLine().getOut();
-    print(report.problems(), out);
     if (report.spansChecked() == 0) {
       throw new UserErrorException(
           report.otherSpans() == 0
@@ -87,9 +86,12 @@ public final class LintCommand implements Callable<Integer> {
     FileReport ofFiles = new FileReport();
     inputs.read(files, SpanFileSet.forLint(lint, ofFiles));
     inputs.print(ofFiles);
+    LintReport report = lint.finish();
     PrintWriter out = spec.commandLine().getOut();
-    lint.invariantsNotChecked().forEach(each -> out.println("Not checked: " + each));
-    return lint.finish();
+    print(report.problems(), out);
+    lint.notes().map(Printable::line).forEach(out::println);
+    out.flush();
+    return report;
   }
 
   private static void print(List<LintReport.Problem> problems, PrintWriter out) {
@@ -111,6 +113,5 @@ public final class LintCommand implements Callable<Integer> {
               ? ""
               : " (" + count(each.spanCount(), "span") + ", trace " + each.traceId() + ")");
     }
-    out.flush();
   }
 }

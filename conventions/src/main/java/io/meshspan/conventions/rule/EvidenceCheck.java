@@ -52,7 +52,7 @@ final class EvidenceCheck {
     if (RuleParser.CONDITION_KEYS.stream().anyMatch(evidence::has)) {
       checkCondition(evidence);
     }
-    Stream.of("and", "unless")
+    Stream.of("and", "unless", "writes")
         .flatMap(key -> evidence.maps(key, RuleParser.CONDITION_KEYS).stream())
         .forEach(
             each -> {
@@ -222,7 +222,7 @@ final class EvidenceCheck {
 
   private void checkInvariant() {
     if (invariants().isEmpty()) {
-      refuse(evidence, "per group members durable", "an entry without an invariant");
+      refuse(evidence, "per group members durable writes", "an entry without an invariant");
       return;
     }
     InvariantType type = invariants().get(0);
@@ -234,7 +234,7 @@ final class EvidenceCheck {
     refuse(evidence, "event slow about measure urgent", key);
     Stream.concat(
             Stream.of(evidence),
-            Stream.of("and", "unless")
+            Stream.of("and", "unless", "writes")
                 .flatMap(each -> evidence.maps(each, RuleParser.CONDITION_KEYS).stream()))
         .forEach(each -> refuse(each, "of above at_least below", key));
     evidence.texts("per").forEach(name -> find(evidence, "per", name));
@@ -248,13 +248,11 @@ final class EvidenceCheck {
     if (evidence.texts("per").contains(name) || evidence.text("group").equals(name)) {
       evidence.problem(key, name + " is part of its own key", "remove it from per or group");
     }
-    if (type == InvariantType.NEVER_DECREASES) {
-      if (compared.filter(each -> !each.isNumber()).isPresent()) {
-        evidence.problem(key, name + " is not a number", "choose another attribute");
-      }
-    } else {
-      refuse(evidence, "durable", key);
+    if (type.isOrdered() && compared.filter(each -> !each.isNumber()).isPresent()) {
+      evidence.problem(key, name + " is not a number", "choose another attribute");
     }
+    refuse(evidence, type == InvariantType.NEVER_DECREASES ? "" : "durable", key);
+    refuse(evidence, type == InvariantType.NEVER_STALE ? "members" : "writes", key);
     if (type == InvariantType.CONVERGES && !rule.has("for")) {
       evidence.problem(key, "converges needs a time", "add \"for: 30s\" to the rule");
     }
@@ -263,7 +261,7 @@ final class EvidenceCheck {
       refuse(rule, "about about_type per_node changing spacing hint_for per_minute", key);
       refuse(rule, type == InvariantType.UNIQUE ? "" : "rising", key);
       refuse(rule, type == InvariantType.CONVERGES ? "reports" : "for gap same", key);
-      refuse(rule, type == InvariantType.NEVER_DECREASES ? "reports" : "", key);
+      refuse(rule, type.isOrdered() ? "reports" : "", key);
     }
   }
 
@@ -287,7 +285,7 @@ final class EvidenceCheck {
             "unknown format " + quote(each.format()),
             Spelling.advice(each.format(), formats));
       }
-      if (each.name().equals(Placeholder.SIDES) && !invariants().isEmpty()) {
+      if (each.isOfInvariant() && !invariants().isEmpty()) {
         continue;
       }
       if (!evidence.has("slow")) {

@@ -7,9 +7,6 @@ import java.util.stream.Stream;
 
 /** A part of a declared sentence: {@code {name of whole:format|fallback}}. Absent parts are "". */
 public record Placeholder(String name, String whole, String format, String fallback) {
-  /** In the sentence of an invariant: each value, with the nodes that report it. */
-  public static final String SIDES = "sides";
-
   private static final Pattern BRACES = Pattern.compile("\\{([^{}]*)}");
   private static final List<String> OF_EPISODE =
       YamlMap.keys("subject node nodes lasted first peak");
@@ -31,6 +28,11 @@ public record Placeholder(String name, String whole, String format, String fallb
 
   static boolean hasStrayBrace(String text) {
     return text.replaceAll("\\{[^{}]+}", "").chars().anyMatch(each -> each == '{' || each == '}');
+  }
+
+  /** Whether an invariant fills it with the values that conflict, and their nodes. */
+  public boolean isOfInvariant() {
+    return name.equals("sides") || name.equals("earlier");
   }
 
   /** The names in it that are attributes of a span. */

@@ -37,7 +37,7 @@ public record RuleParser(
           "span span_kind "
               + CONDITION
               + " and unless event slow about measure sentence urgent"
-              + " unique converges never_decreases per group members durable");
+              + " unique converges never_decreases never_stale per group members durable writes");
 
   public static final List<String> SEVERITIES = keys("critical warning info");
 
@@ -111,7 +111,7 @@ public record RuleParser(
 
   private Object value(YamlMap map, String key) {
     return switch (key) {
-      case "and", "unless" ->
+      case "and", "unless", "writes" ->
           oneOrMany(
               map.maps(key, CONDITION_KEYS).stream()
                   .map(it -> values(it, CONDITION_KEYS))

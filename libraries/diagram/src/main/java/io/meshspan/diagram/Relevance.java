@@ -1,5 +1,7 @@
 package io.meshspan.diagram;
 
+import static java.util.stream.Collectors.toCollection;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,12 +24,19 @@ final class Relevance {
   private final Set<DiagramSpan.Id> ancestors = new HashSet<>();
   private final DiagramSpan example;
 
+  /** Whether the conflict is between clients. Their servers then show how it came about. */
+  private final boolean isOfCalls;
+
+  /** For calls, the protocols in their traces. Without any, all states are shown. */
+  private final Set<String> serverFamilies = new HashSet<>();
+
   /** Some of the steps must be conflicts. */
   Relevance(Violation violation, List<Step> steps, Map<DiagramSpan.Id, DiagramSpan> spans) {
     this.violation = violation;
     conflicts = steps.stream().filter(it -> it.isConflict).toList();
     example = conflicts.get(0).span;
-    nodes = conflicts.stream().map(it -> it.span.node()).collect(Collectors.toSet());
+    isOfCalls = conflicts.stream().allMatch(it -> it.span.kind() == DiagramSpan.Kind.CLIENT);
+    nodes = conflicts.stream().map(it -> it.span.node()).collect(toCollection(HashSet::new));
     // A status is a trace of its own. The election or the write with its key has the messages.
     traces =
         steps.stream()
@@ -35,11 +44,19 @@ final class Relevance {
                 it ->
                     it.isConflict
                         || (it.type == Diagram.RowType.ACTION
+                            && !isOfCalls
                             && isOwn(it)
                             && isOfGroup(it.span)
                             && sharesKey(it)))
             .map(it -> it.span.id().trace())
             .collect(Collectors.toSet());
+    for (Step each : steps) {
+      if (isOfCalls && traces.contains(each.span.id().trace())) {
+        nodes.add(each.to);
+        serverFamilies.add(Labels.isTyped(each.span.name()) ? each.span.family() : "");
+      }
+    }
+    serverFamilies.removeAll(List.of("", "mesh", example.family()));
     for (Step each : conflicts) {
       for (DiagramSpan span = each.span; span != null && ancestors.add(span.id()); ) {
         span = span.parent().map(spans::get).orElse(null);
@@ -64,7 +81,7 @@ final class Relevance {
             .filter(it -> it.at < conflicts.get(0).at && isOwn(it) && isOfFamily(it))
             .toList();
     long lead =
-        earlier.isEmpty()
+        earlier.isEmpty() || isOfCalls
             ? conflicts.get(0).at
             : earlier.get(Math.max(0, earlier.size() - LEAD)).at;
     Map<String, Long> changedAt = new HashMap<>();
@@ -75,7 +92,7 @@ final class Relevance {
     lead = changedAt.values().stream().reduce(lead, Math::min);
     long start =
         past.stream()
-            .filter(it -> ancestors.contains(it.span.id()) || sharesKey(it))
+            .filter(it -> ancestors.contains(it.span.id()) || (!isOfCalls && sharesKey(it)))
             .mapToLong(it -> it.at)
             .reduce(lead, Math::min);
     record Ranked(Step step, int tier, long distance) {}
@@ -102,6 +119,8 @@ final class Relevance {
       return step.isConflict ? 0 : 1;
     } else if (isContext && isOwn(step)) {
       return 2;
+    } else if (isOfCalls) {
+      return traces.contains(step.span.id().trace()) ? 3 : isContext ? 5 : UNRELATED;
     } else if (sharesKey(step)) {
       return 3;
     } else if (traces.contains(step.span.id().trace())) {
@@ -119,6 +138,7 @@ final class Relevance {
     String family = step.span.family();
     return step.isOfProcess()
         || family.equals(example.family())
+        || (isOfCalls && (serverFamilies.isEmpty() || serverFamilies.contains(family)))
         || violation.attribute().startsWith(family + ".");
   }
 

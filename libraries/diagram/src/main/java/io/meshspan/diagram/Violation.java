@@ -11,6 +11,11 @@ import java.util.Set;
  */
 public record Violation(
     Set<DiagramSpan.Id> spans, String attribute, List<String> per, List<String> group) {
+  /** Client calls that are not linearizable. */
+  public static Violation ofCalls(Set<DiagramSpan.Id> calls) {
+    return new Violation(calls, "history.value", List.of("history.key"), List.of());
+  }
+
   boolean compares(String key) {
     return key.equals(attribute) || per.contains(key);
   }

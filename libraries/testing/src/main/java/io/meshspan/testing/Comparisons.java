@@ -3,14 +3,20 @@ package io.meshspan.testing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.meshspan.testing.History.Reading;
+import io.meshspan.testing.OrderedSpans.Reading;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Finds the readings that violate an invariant, among those of one key. They are complete, have one
@@ -91,7 +97,7 @@ final class Comparisons {
     return sides.size() > 1 ? sides.stream().map(side -> side.get(0)).toList() : List.of();
   }
 
-  static List<Reading> diverged(List<Reading> all, long limit, long gap, History history) {
+  static List<Reading> diverged(List<Reading> all, long limit, long gap, OrderedSpans spans) {
     Map<String, Streak> streaks = new LinkedHashMap<>();
     for (Reading each : all) {
       Streak own = streaks.remove(each.node());
@@ -114,9 +120,29 @@ final class Comparisons {
     List<Reading> last =
         streaks.values().stream()
             .map(it -> it.last)
-            .filter(it -> !history.hasStoppedAfter(it))
+            .filter(it -> !spans.hasStoppedAfter(it))
             .toList();
     return different(last).isEmpty() ? List.of() : last;
+  }
+
+  static List<Reading> stale(List<Reading> all, Predicate<SpanData> isWrite) {
+    // The first reading with each new highest number, and the first write of each number
+    NavigableMap<BigDecimal, Reading> peaks = new TreeMap<>();
+    Map<BigDecimal, Reading> writes = new TreeMap<>();
+    for (Reading each : withValues(all)) {
+      BigDecimal number = new BigDecimal(each.value());
+      Reading twin = isWrite.test(each.span()) ? writes.putIfAbsent(number, each) : null;
+      Map.Entry<BigDecimal, Reading> newer = peaks.higherEntry(number);
+      for (Reading earlier : Arrays.asList(newer == null ? null : newer.getValue(), twin)) {
+        if (earlier != null && each.span().getStartEpochNanos() > earlier.end()) {
+          return List.of(earlier, each);
+        }
+      }
+      if (newer == null) {
+        peaks.putIfAbsent(number, each);
+      }
+    }
+    return List.of();
   }
 
   static List<Reading> decreased(List<Reading> all, boolean isDurable) {

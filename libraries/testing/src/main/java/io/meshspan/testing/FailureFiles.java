@@ -25,7 +25,7 @@ final class FailureFiles {
 
   /** Returns the lines that name the files; "" if the spans are not those of a cluster. */
   static String write(List<SpanData> spans, Failure failure) {
-    if (spans.stream().allMatch(it -> History.nodeOf(it).isEmpty())) {
+    if (spans.stream().allMatch(it -> OrderedSpans.nodeOf(it).isEmpty())) {
       return "";
     }
     Optional<Violation> violation = failure.violation();
@@ -71,7 +71,7 @@ final class FailureFiles {
   }
 
   private static DiagramSpan convert(SpanData span) {
-    String node = History.nodeOf(span);
+    String node = OrderedSpans.nodeOf(span);
     return new DiagramSpan(
         idOf(span.getSpanContext()),
         Stream.concat(
@@ -84,7 +84,7 @@ final class FailureFiles {
         DiagramSpan.Kind.of(span.getKind().name()),
         node.isEmpty() ? "test" : node,
         DiagramSpan.PROCESS_KEYS.stream()
-            .map(it -> History.text(span, it))
+            .map(it -> OrderedSpans.text(span, it))
             .collect(Collectors.joining(" "))
             .strip(),
         span.getStartEpochNanos(),

@@ -1,9 +1,9 @@
 package io.meshspan.testing;
 
-import static io.meshspan.testing.History.text;
+import static io.meshspan.testing.OrderedSpans.text;
 
 import io.meshspan.diagram.Violation;
-import io.meshspan.testing.History.Reading;
+import io.meshspan.testing.OrderedSpans.Reading;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
@@ -32,7 +32,8 @@ public final class Invariant {
   private enum Type {
     UNIQUE("has more than one value"),
     CONVERGES("has not converged"),
-    NEVER_DECREASES("has decreased");
+    NEVER_DECREASES("has decreased"),
+    NEVER_STALE("is older than in a call that had ended before");
 
     final String violation;
 
@@ -47,6 +48,7 @@ public final class Invariant {
     final List<String> per = new ArrayList<>();
     Predicate<SpanData> isComparable = any -> true;
     Predicate<SpanData> hasValue = any -> true;
+    Predicate<SpanData> isWrite = any -> false;
     String members = "";
     String same = "";
     long limit = Long.MAX_VALUE;
@@ -88,6 +90,16 @@ public final class Invariant {
       String rule, String span, String attribute, boolean isDurable) {
     return new Invariant(Type.NEVER_DECREASES, rule, span, attribute)
         .with(it -> it.isDurable = isDurable);
+  }
+
+  /** No span has a lower number than one that had ended before it began, on any node. */
+  public static Invariant neverStale(String rule, String span, String attribute) {
+    return new Invariant(Type.NEVER_STALE, rule, span, attribute);
+  }
+
+  /** For {@link #neverStale}: a span is a write if this attribute matches. No two share a number. */
+  public Invariant writes(String name, String pattern) {
+    return with(it -> it.isWrite = it.isWrite.or(matching(name, pattern)));
   }
 
   /** Compares only spans with an equal value of this attribute, and skips those without it. */
@@ -150,15 +162,15 @@ public final class Invariant {
    *
    * @param onSkipped receives this invariant if no span has a value
    */
-  Optional<Failure> violationIn(History history, Consumer<Invariant> onSkipped) {
+  Optional<Failure> violationIn(OrderedSpans spans, Consumer<Invariant> onSkipped) {
     Options options = new Options();
     changes.forEach(each -> each.accept(options));
 
     List<Reading> all =
-        history
+        spans
             .named(wildcard(span))
             .filter(options.isComparable)
-            .map(each -> read(each, options, history))
+            .map(each -> read(each, options, spans))
             .filter(each -> !each.per().contains(""))
             .toList();
     if (all.stream().allMatch(each -> each.value().isEmpty())) {
@@ -171,8 +183,9 @@ public final class Invariant {
             each ->
                 switch (type) {
                   case UNIQUE -> Comparisons.different(each);
-                  case CONVERGES -> Comparisons.diverged(each, options.limit, options.gap, history);
+                  case CONVERGES -> Comparisons.diverged(each, options.limit, options.gap, spans);
                   case NEVER_DECREASES -> Comparisons.decreased(each, options.isDurable);
+                  case NEVER_STALE -> Comparisons.stale(each, options.isWrite);
                 })
         .filter(conflict -> !conflict.isEmpty())
         .findFirst()
@@ -181,7 +194,7 @@ public final class Invariant {
                 new Failure(
                     String.format(
                             "The invariant %s is violated: %s %s", rule, attribute, type.violation)
-                        + Report.list(conflict, Reading::describe),
+                        + Report.list(conflict, it -> SpanText.withOrigin(it.span())),
                     Optional.of(
                         new Violation(
                             conflict.stream()
@@ -192,12 +205,13 @@ public final class Invariant {
                             options.group))));
   }
 
-  private Reading read(SpanData each, Options options, History history) {
-    boolean isOutsider = history.isOutsider(each, options.members);
+  private Reading read(SpanData each, Options options, OrderedSpans spans) {
+    boolean isOutsider = spans.isOutsider(each, options.members);
     boolean hasValue = options.hasValue.test(each) && !isOutsider;
     String value = hasValue ? text(each, attribute) : "";
-    String node = History.nodeOf(each);
-    if (node.isEmpty() && type != Type.UNIQUE && (type == Type.CONVERGES || !value.isEmpty())) {
+    String node = OrderedSpans.nodeOf(each);
+    if (node.isEmpty()
+        && (type == Type.CONVERGES || (type == Type.NEVER_DECREASES && !value.isEmpty()))) {
       throw new AssertionError(
           String.format(
               "The invariant %s compares nodes, but this span names none. Set its nodeId:%n  %s",
@@ -209,7 +223,7 @@ public final class Invariant {
         options.group.stream().map(name -> text(each, name)).toList(),
         options.per.stream().map(name -> text(each, name)).toList(),
         value,
-        type == Type.UNIQUE ? "" : history.processOf(node, each) + " " + text(each, options.same),
+        type == Type.UNIQUE ? "" : spans.processOf(node, each) + " " + text(each, options.same),
         isOutsider);
   }
 

@@ -14,6 +14,7 @@ import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -57,6 +58,7 @@ public final class MeshspanExtension
   private static final String NO_TEST = "";
 
   private final InMemorySpanExporter ended = InMemorySpanExporter.create();
+  private final StartedOperations operations = new StartedOperations();
   private final TestClock clock = new TestClock();
   private final Random ids = new Random();
   private final Map<String, TestNode> nodes = new ConcurrentHashMap<>();
@@ -83,6 +85,7 @@ public final class MeshspanExtension
                 .setResource(resource)
                 .setClock(clock)
                 .setIdGenerator(new SeededIds(ids))
+                .addSpanProcessor(operations)
                 .addSpanProcessor(SimpleSpanProcessor.create(ended))
                 .build())
         .setPropagators(ContextPropagators.create(W3CTraceContextPropagator.getInstance()))
@@ -168,7 +171,7 @@ public final class MeshspanExtension
     if (!"".equals(situations.get(situation))) {
       try {
         assertion.accept(
-            new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add, false)));
+            assertion(/* writesFiles= */ false));
         situations.put(situation, "");
       } catch (AssertionError e) {
         String miss =
@@ -183,6 +186,7 @@ public final class MeshspanExtension
 
   private void reset() {
     ended.reset();
+    operations.clear();
     nodes.clear();
     clock.reset();
   }
@@ -195,7 +199,12 @@ public final class MeshspanExtension
   /** Called by AssertJ's {@code assertThat(spans)}. */
   @Override
   public SpansAssert assertThat() {
-    return new SpansAssert(new Recorded(this::spans, Duration.ZERO, notices::add, true));
+    return assertion(/* writesFiles= */ true);
+  }
+
+  private SpansAssert assertion(boolean writesFiles) {
+    return new SpansAssert(
+        new Recorded(this::spans, Optional.of(operations), Duration.ZERO, notices::add, writesFiles));
   }
 
   @Override

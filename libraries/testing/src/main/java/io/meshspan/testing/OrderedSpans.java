@@ -2,7 +2,6 @@ package io.meshspan.testing;
 
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.trace.data.SpanData;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The spans of a test in the order of their ends, and their nodes' starts and stops. */
-final class History {
+final class OrderedSpans {
   private static final List<String> ID_KEYS =
       List.of("mesh.node.id", "mesh.member.id", "service.instance.id");
 
@@ -51,18 +50,9 @@ final class History {
     boolean follows(Reading other) {
       return span.getStartEpochNanos() >= other.end();
     }
-
-    String describe() {
-      return String.format(
-          "%s%n    %sat %s, trace %s",
-          SpanText.of(span),
-          node.isEmpty() ? "" : "on " + node + " ",
-          Instant.EPOCH.plusNanos(end()),
-          span.getTraceId());
-    }
   }
 
-  History(List<SpanData> all) {
+  OrderedSpans(List<SpanData> all) {
     spans = all.stream().sorted(Comparator.comparingLong(SpanData::getEndEpochNanos)).toList();
     for (SpanData each : spans) {
       names.add(each.getName());
@@ -96,7 +86,7 @@ final class History {
         || idsOf(span).anyMatch(listed::contains)) {
       return false;
     } else if (ids == null) {
-      ids = spans.stream().flatMap(History::idsOf).collect(Collectors.toSet());
+      ids = spans.stream().flatMap(OrderedSpans::idsOf).collect(Collectors.toSet());
     }
     return listed.stream().map(String::valueOf).anyMatch(ids::contains);
   }

@@ -1,5 +1,6 @@
 package io.meshspan.testing;
 
+import io.meshspan.linearizability.SpanHistory;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -14,21 +15,39 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The recorded spans, and how long to wait for further ones. Immutable.
  *
  * @param ended supplies the spans that have ended
+ * @param operations has the clients' calls that are still open, if these are known
  * @param limit the maximum time to wait; zero for none
  * @param isNew whether a notice has not been logged yet
  * @param writesFiles whether a failure writes its diagram
  */
 record Recorded(
     Supplier<? extends Collection<SpanData>> ended,
+    Optional<StartedOperations> operations,
     Duration limit,
     Predicate<String> isNew,
     boolean writesFiles) {
   private static final long INTERVAL_MILLIS = 5;
+
+  Recorded withOpenOperations() {
+    return operations.isEmpty()
+        ? this
+        : new Recorded(
+            () ->
+                Stream.concat(
+                        ended.get().stream().filter(it -> !it.getName().equals(SpanHistory.SPAN)),
+                        operations.get().snapshot().stream())
+                    .toList(),
+            operations,
+            limit,
+            isNew,
+            writesFiles);
+  }
 
   /** The spans with this name that meet all conditions; at least one. */
   List<SpanData> anyOf(String name, List<Condition> conditions) {
@@ -53,10 +72,10 @@ record Recorded(
     List<Invariant> skipped = new ArrayList<>();
     await(
         all -> {
-          History history = new History(all);
+          OrderedSpans spans = new OrderedSpans(all);
           skipped.clear();
           return invariants.stream()
-              .flatMap(each -> each.violationIn(history, skipped::add).stream())
+              .flatMap(each -> each.violationIn(spans, skipped::add).stream())
               .findFirst()
               .or(
                   () ->
@@ -89,7 +108,7 @@ record Recorded(
   }
 
   /** Returns the spans once they give no failure. */
-  private List<SpanData> await(Function<List<SpanData>, Optional<Failure>> check) {
+  List<SpanData> await(Function<List<SpanData>, Optional<Failure>> check) {
     long end = System.nanoTime() + limit.toNanos();
     while (true) {
       List<SpanData> all = now();

@@ -4,6 +4,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.time.Instant;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,17 @@ final class SpanText {
       text.append(attributes(event.getAttributes()));
     }
     return text.toString().strip();
+  }
+
+  /** Adds a line with its node, its end and its trace. */
+  static String withOrigin(SpanData span) {
+    String node = OrderedSpans.nodeOf(span);
+    return String.format(
+        "%s%n    %sat %s, trace %s",
+        of(span),
+        node.isEmpty() ? "" : "on " + node + " ",
+        Instant.EPOCH.plusNanos(span.getEndEpochNanos()),
+        span.getTraceId());
   }
 
   static boolean isFailed(SpanData span) {

@@ -3,6 +3,7 @@ package io.meshspan.testing;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ public final class SpansAssert extends FamilyAsserts {
    * @param ended supplies the ended spans; called repeatedly while waiting
    */
   public static SpansAssert of(Supplier<? extends Collection<SpanData>> ended) {
-    return new SpansAssert(new Recorded(ended, Duration.ZERO, any -> true, true));
+    return new SpansAssert(new Recorded(ended, Optional.empty(), Duration.ZERO, any -> true, true));
   }
 
   /**
@@ -35,7 +36,7 @@ public final class SpansAssert extends FamilyAsserts {
    */
   public SpansAssert within(Duration limit) {
     return new SpansAssert(
-        new Recorded(recorded.ended(), limit, recorded.isNew(), recorded.writesFiles()));
+        new Recorded(recorded.ended(), recorded.operations(), limit, recorded.isNew(), recorded.writesFiles()));
   }
 
   /** Requires a span with this name. */

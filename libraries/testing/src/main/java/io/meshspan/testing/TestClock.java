@@ -18,6 +18,11 @@ final class TestClock implements Clock {
   /** Each reading is later than the last, so that spans of one simulated instant have an order. */
   private final AtomicLong next = new AtomicLong();
 
+  @SuppressWarnings("ThreadLocalUsage") // a test may use several clocks
+  private final ThreadLocal<Long> anchor = new ThreadLocal<>();
+
+  private final long epochOffset = Clock.getDefault().now() - System.nanoTime();
+
   void follow(LongSupplier elapsed, TimeUnit unit) {
     next.set(0);
     simulated = () -> next.accumulateAndGet(START + unit.toNanos(elapsed.getAsLong()), Math::max);
@@ -29,16 +34,26 @@ final class TestClock implements Clock {
 
   @Override
   public long now() {
-    LongSupplier time = simulated;
-    return time == null ? Clock.getDefault().now() : time.getAsLong();
+    long time = read();
+    anchor.set(time);
+    return time;
   }
 
+  /**
+   * The SDK pairs {@link #now} with its next call of this. If a pause came between two readings, the
+   * times of a whole trace would be off by it, and concurrent calls could seem to have an order.
+   */
   @Override
   public long nanoTime() {
+    Long paired = anchor.get();
+    anchor.set(null);
+    return paired == null ? read() : paired;
+  }
+
+  private long read() {
     LongSupplier time = simulated;
-    // The SDK pairs this with now(), so both give the same value before it advances.
     return time == null
-        ? Clock.getDefault().nanoTime()
+        ? epochOffset + System.nanoTime()
         : Math.max(time.getAsLong(), next.getAndIncrement());
   }
 }

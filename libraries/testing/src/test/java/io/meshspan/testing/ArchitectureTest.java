@@ -22,6 +22,7 @@ final class ArchitectureTest {
               "io.meshspan.testing",
               "io.meshspan.api..",
               "io.meshspan.diagram",
+              "io.meshspan.linearizability",
               "io.opentelemetry..",
               "org.junit.jupiter.api.extension",
               "org.assertj.core.api")

@@ -60,12 +60,17 @@ public final class AssertionSources {
             : new JavaFile(PACKAGE, type, family.at());
     file.use(PACKAGE + ".SpanAssert").use(PACKAGE + ".SpansAssert");
     file.javadoc("", new Javadoc().text("Assertions on spans: " + family.displayName() + "."));
-    file.line("public final class " + type + " {");
+    boolean isHistory = !family.isOwn() && family.id().equals("history");
+    String parent = isHistory ? " extends LinearizabilityAssert" : "";
+    file.line("public final class " + type + parent + " {");
     file.line("  private final SpansAssert spans;").blank();
     file.line("  " + type + "(SpansAssert spans) {");
     file.line("    this.spans = spans;").line("  }");
     if (family.isOwn()) {
       factories(file, family);
+    } else if (isHistory) {
+      file.blank().line("  @Override").line("  SpansAssert spans() {");
+      file.line("    return spans;").line("  }");
     }
     InvariantsSource.addTo(file, registry, family);
     family.spans().forEach(span -> operation(file, span));

@@ -173,12 +173,12 @@ final class CatalogSource {
 
   /**
    * Slow spans are left out, since tail sampling has its own rule for them. So are spans that no
-   * family declares.
+   * family declares, and clients' calls, which may be in every trace.
    */
   static Stream<String> tailRules(Registry registry, Stream<FindingDefinition> findings) {
     return findings
         .flatMap(finding -> finding.evidence().stream())
-        .filter(each -> !each.containsKey("slow"))
+        .filter(each -> !each.containsKey("slow") && !each.containsKey(InvariantType.NEVER_STALE.key()))
         .flatMap(
             each ->
                 registry.spans().stream()

@@ -59,6 +59,7 @@ final class InvariantsSource {
                 .map(each -> each.toString().toUpperCase(Locale.ROOT))
                 .map(each -> "ofKind(io.opentelemetry.api.trace.SpanKind." + each + ")"),
             conditions.map(each -> condition("where", (Map<?, ?>) each)),
+            all(evidence.get("writes")).map(each -> condition("writes", (Map<?, ?>) each)),
             all(evidence.get("unless")).map(each -> condition("unless", (Map<?, ?>) each)))
         .flatMap(each -> each);
   }

@@ -24,6 +24,7 @@ class RegistryOfMeshspanTest {
                 Map.entry("mape_k", 10),
                 Map.entry("mesh", 15),
                 Map.entry("spiffe", 3),
+                Map.entry("history", 1),
                 Map.entry("ml", 4),
                 Map.entry("ledger", 7),
                 Map.entry("dao", 4),

@@ -1,6 +1,7 @@
 package io.meshspan.backend.diagram;
 
 import io.meshspan.backend.changes.ChangeReports;
+import io.meshspan.conventions.rule.InvariantType;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.finding.SpanRef;
@@ -20,7 +21,10 @@ import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.model.Span;
+import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.model.Trace;
+import io.meshspan.store.model.TraceId;
+import io.meshspan.store.node.MeshId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -34,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds one message diagram, of an incident, a time range or a trace. Not thread-safe. */
 public final class Diagrams {
@@ -155,12 +160,7 @@ public final class Diagrams {
             .orElse(incident.root());
     QueryService queries = reports.queries().inMesh(finding.report().mesh());
     List<SpanRef> evidence = finding.report().evidence();
-    queries.traces(
-        evidence.stream().map(SpanRef::trace).distinct().toList(),
-        trace -> {
-          spans.addAll(trace.spans());
-          return TraceVisitor.Next.CONTINUE;
-        });
+    readTraces(queries, evidence.stream().map(SpanRef::trace));
     List<Span> cited =
         spans.stream()
             .filter(
@@ -169,46 +169,95 @@ public final class Diagrams {
                         .anyMatch(it -> it.spanId().equals(Optional.of(span.spanId()))))
             .sorted(Trace.BY_START)
             .toList();
+    String title = "Incident " + incident.id() + ": " + Secrets.mask(finding.report().sentence());
     Optional<Violation> violation =
         invariantsOf(finding).stream().flatMap(it -> violationOf(it, cited).stream()).findFirst();
-    long since = violation.isPresent() ? finding.report().since() : incident.since();
-    TimeRange range =
-        new TimeRange(
-                since,
-                Math.max(
-                    since, Math.min(incident.until().orElse(reports.now()), since + MAX_INCIDENT)))
-            .widenedBy(LEAD / 2);
-    Set<String> families =
-        cited.stream()
-            .filter(it -> !FamilyClassifier.isRuntime(it.name()))
-            .map(queries.classifier()::of)
-            .collect(Collectors.toCollection(HashSet::new));
     if (violation.isPresent()) {
-      long last =
-          cited.stream()
-              .filter(it -> violation.get().spans().contains(DiagramSpans.idOf(it)))
-              .mapToLong(Span::endEpochNanos)
-              .max()
-              .orElseThrow();
-      range =
-          new TimeRange(Math.min(since, cited.get(0).startEpochNanos()), last)
-              .widenedBy(LEAD)
-              .startingEarlier(2 * LEAD);
-      queries.classifier().ofName(violation.get().attribute()).ifPresent(families::add);
-    } else {
-      // The mesh's routes and messages would crowd out the election.
-      families.remove("mesh");
-      families.add("raft");
-      if (!invariantsOf(finding).isEmpty()) {
-        notes.add("The conflicting spans are not stored, so no row is marked.");
-      }
+      return ofViolation(queries, title, cited, violation.get(), finding.report().since(), maxRows);
+    } else if (!invariantsOf(finding).isEmpty()) {
+      notes.add("The conflicting spans are not stored, so no row is marked.");
     }
-    Predicate<String> isWanted =
-        name ->
-            queries.classifier().ofName(name).filter(families::contains).isPresent()
-                || (violation.isEmpty() && OF_MEMBERSHIP.contains(name));
+    long since = incident.since();
+    long until = Math.min(incident.until().orElse(reports.now()), since + MAX_INCIDENT);
+    Set<String> families = familiesOf(queries, cited);
+    // The mesh's routes and messages would crowd out the election.
+    families.remove("mesh");
+    families.add("raft");
+    return readAndDraw(
+        queries,
+        title,
+        new TimeRange(since, Math.max(since, until)).widenedBy(LEAD / 2),
+        isOf(families, queries).or(OF_MEMBERSHIP::contains),
+        Optional.empty(),
+        maxRows);
+  }
+
+  /** Shows what led to client calls that are not linearizable. */
+  public Diagram ofCalls(String title, MeshId mesh, List<Span> calls, int maxRows) {
+    QueryService queries = reports.queries().inMesh(mesh);
+    readTraces(queries, calls.stream().map(Span::traceId));
+    Violation violation =
+        Violation.ofCalls(calls.stream().map(DiagramSpans::idOf).collect(Collectors.toSet()));
+    List<Span> cited = calls.stream().sorted(Trace.BY_START).toList();
+    return ofViolation(queries, title, cited, violation, Long.MAX_VALUE, maxRows);
+  }
+
+  private Diagram ofViolation(
+      QueryService queries,
+      String title,
+      List<Span> cited,
+      Violation violation,
+      long since,
+      int maxRows) {
+    long last =
+        cited.stream()
+            .filter(it -> violation.spans().contains(DiagramSpans.idOf(it)))
+            .mapToLong(Span::endEpochNanos)
+            .max()
+            .orElseThrow();
+    Set<String> families = familiesOf(queries, cited);
+    queries.classifier().ofName(violation.attribute()).ifPresent(families::add);
+    // Clients' calls are explained by the states of their servers.
+    boolean isOfCalls = cited.stream().allMatch(it -> it.kind() == SpanKind.CLIENT);
+    return readAndDraw(
+        queries,
+        title,
+        new TimeRange(Math.min(since, cited.get(0).startEpochNanos()), last)
+            .widenedBy(LEAD)
+            .startingEarlier(2 * LEAD),
+        isOf(families, queries).or(name -> isOfCalls && DiagramSpan.isStatus(name)),
+        Optional.of(violation),
+        maxRows);
+  }
+
+  private void readTraces(QueryService queries, Stream<TraceId> ids) {
+    queries.traces(
+        ids.distinct().toList(),
+        trace -> {
+          spans.addAll(trace.spans());
+          return TraceVisitor.Next.CONTINUE;
+        });
+  }
+
+  private static Set<String> familiesOf(QueryService queries, List<Span> cited) {
+    return cited.stream()
+        .filter(it -> !FamilyClassifier.isRuntime(it.name()))
+        .map(queries.classifier()::of)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static Predicate<String> isOf(Set<String> families, QueryService queries) {
+    return name -> queries.classifier().ofName(name).filter(families::contains).isPresent();
+  }
+
+  private Diagram readAndDraw(
+      QueryService queries,
+      String title,
+      TimeRange range,
+      Predicate<String> isWanted,
+      Optional<Violation> violation,
+      int maxRows) {
     read(queries, range, new SpanPredicate.OnName(isWanted), any -> {});
-    String title = "Incident " + incident.id() + ": " + Secrets.mask(finding.report().sentence());
     return diagram(
         queries,
         title,
@@ -237,12 +286,14 @@ public final class Diagrams {
   /** The evidence of a lasting violation has several conflicts. This is the first. */
   private static Optional<Violation> violationOf(Invariant invariant, List<Span> cited) {
     Map<List<String>, Map<String, DiagramSpan.Id>> conflicts = new LinkedHashMap<>();
+    boolean mayBeEqual = invariant.type() == InvariantType.NEVER_STALE; // two writes of one version
     for (Span span : cited) {
       SpanFields fields = SpanFields.of(span);
+      String value = fields.text(invariant.attribute());
       conflicts
           .computeIfAbsent(
               invariant.per().stream().map(fields::text).toList(), any -> new LinkedHashMap<>())
-          .putIfAbsent(fields.text(invariant.attribute()), DiagramSpans.idOf(span));
+          .putIfAbsent(mayBeEqual ? span.spanId().hex() : value, DiagramSpans.idOf(span));
     }
     return conflicts.values().stream()
         .filter(it -> it.size() > 1)

@@ -2,6 +2,7 @@ package io.meshspan.backend.family;
 
 import io.meshspan.diagnosis.ClockOffsets;
 import io.meshspan.diagnosis.support.Times;
+import io.meshspan.linearizability.Verdict;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
 import java.time.Instant;
@@ -16,13 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Compares recorded spans with the registry and its invariants. A file has no arrival times, so
+ * Compares recorded spans with the registry and its invariants, and checks client histories. A file has no arrival times, so
  * clocks are compared through the calls between processes. Not thread-safe.
  */
 public final class RecordingLint {
   private final LintLog log;
   private final long now;
   private final RecordedInvariants invariants;
+  private final RecordedHistory history = new RecordedHistory();
+  private final List<String> notes = new ArrayList<>();
   private final Map<Resource, List<Span>> bySender = new LinkedHashMap<>();
 
   public RecordingLint(Families families, boolean allowsUndeclared, Instant now) {
@@ -35,6 +38,7 @@ public final class RecordingLint {
   public void add(Span span) {
     log.check(span, now);
     invariants.add(span);
+    history.add(span);
     List<Span> sent = bySender.computeIfAbsent(span.resource(), any -> new ArrayList<>());
     sent.add(
         Span.builder(span.traceId(), span.spanId(), "")
@@ -45,8 +49,9 @@ public final class RecordingLint {
             .build());
   }
 
-  public Stream<String> invariantsNotChecked() {
-    return invariants.notChecked();
+  /** What was not checked, and which histories have passed. Call it after {@link #finish}. */
+  public Stream<String> notes() {
+    return Stream.concat(invariants.notChecked().map(it -> "Not checked: " + it), notes.stream());
   }
 
   /** Call it once, after the last span. */
@@ -63,8 +68,36 @@ public final class RecordingLint {
     return new LintReport(
         report.spansChecked(),
         report.otherSpans(),
-        Stream.concat(report.problems().stream(), invariants.problems(now)).toList(),
+        Stream.of(
+                report.problems().stream(),
+                invariants.problems(now),
+                history.check(offsets).flatMap(this::problemOf))
+            .flatMap(it -> it)
+            .toList(),
         report.isPartial());
+  }
+
+  private Stream<LintReport.Problem> problemOf(RecordedHistory.Result result) {
+    String name = result.mesh().qualify("Client history");
+    if (result.verdict().answer() == Verdict.Answer.LINEARIZABLE) {
+      notes.add(name + " is linearizable.");
+      return Stream.empty();
+    }
+    Optional<Span> last = result.spans().stream().reduce((earlier, later) -> later);
+    if (result.spans().size() > 1) {
+      notes.add("To see the calls and their messages, run: meshspan diagram --family history FILE");
+    }
+    return Stream.of(
+        new LintReport.Problem(
+            name,
+            "",
+            "",
+            "history",
+            result.text(),
+            result.spans().size(),
+            last.map(it -> it.traceId().toString()).orElse(""),
+            last.map(it -> it.spanId().toString()).orElse(""),
+            now));
   }
 
   private Optional<String> clockProblem(long newest, long offset) {

@@ -5,6 +5,8 @@ import io.meshspan.backend.changes.ChangeReports;
 import io.meshspan.backend.changes.Changes;
 import io.meshspan.backend.diagram.DiagramQuery;
 import io.meshspan.backend.diagram.Diagrams;
+import io.meshspan.backend.family.RecordedHistory;
+import io.meshspan.diagnosis.ClockOffsets;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
@@ -41,6 +43,7 @@ public final class RecordedReports implements AutoCloseable {
   private final QueryService queries;
   private final DiagnosisSettings settings;
   private final Replay replay;
+  private final RecordedHistory history = new RecordedHistory();
   private long first = Long.MAX_VALUE;
   private long last;
 
@@ -55,6 +58,7 @@ public final class RecordedReports implements AutoCloseable {
     var unused = store.append(List.of(span));
     queries.nodes().observe(List.of(span));
     replay.add(span);
+    history.add(span);
     first = Math.min(first, span.startEpochNanos());
     last = Math.max(last, span.startEpochNanos());
   }
@@ -112,6 +116,12 @@ public final class RecordedReports implements AutoCloseable {
               scope
                   .incident()
                   .map(id -> diagrams.ofIncident(id, rows))
+                  .or(
+                      () ->
+                          family.equals(Optional.of("history")) && group.isEmpty() && filter.isEmpty()
+                              ? violationIn(range, mesh)
+                                  .map(it -> diagrams.ofCalls(it.text(), it.mesh(), it.spans(), rows))
+                              : Optional.empty())
                   .orElseGet(
                       () ->
                           diagrams.ofRange(
@@ -126,6 +136,15 @@ public final class RecordedReports implements AutoCloseable {
                               rows)),
               ZoneId.systemDefault());
         });
+  }
+
+  private Optional<RecordedHistory.Result> violationIn(TimeRange range, Optional<MeshId> mesh) {
+    return history
+        .check(ClockOffsets.of(List.of()))
+        .filter(it -> mesh.orElse(it.mesh()).equals(it.mesh()))
+        .filter(it -> it.spans().stream().anyMatch(span -> range.contains(span.startEpochNanos())))
+        .filter(it -> it.spans().size() > 1)
+        .findFirst();
   }
 
   private String report(Scope scope, Report report) throws IOException {

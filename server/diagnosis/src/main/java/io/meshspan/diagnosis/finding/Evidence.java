@@ -53,7 +53,7 @@ public record Evidence(
         json.path("urgent").asBoolean());
   }
 
-  private static Stream<JsonNode> oneOrMany(JsonNode json) {
+  static Stream<JsonNode> oneOrMany(JsonNode json) {
     return json.isArray() || json.isMissingNode() ? json.valueStream() : Stream.of(json);
   }
 

@@ -90,7 +90,7 @@ public record FindingKind(
         Placeholder.allIn(
                 entry.slow().isEmpty() ? entry.sentence().replaceAll(" \\([^()]+\\)", "") : "")
             .filter(each -> each.fallback().isEmpty())
-            .filter(each -> entry.invariant().isEmpty() || !each.name().equals(Placeholder.SIDES))
+            .filter(each -> entry.invariant().isEmpty() || !each.isOfInvariant())
             .flatMap(Placeholder::attributes);
     Stream<String> compared =
         entry.invariant().stream()

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param group the attribute that names the spans' group within a mesh; a span may lack it
  * @param members the attribute that lists the sender's peers
  * @param isDurable whether the value must survive a restart
+ * @param writes a span that meets any of these has created its value
  */
 public record Invariant(
     InvariantType type,
@@ -19,12 +20,14 @@ public record Invariant(
     List<String> per,
     String group,
     String members,
-    boolean isDurable) {
+    boolean isDurable,
+    List<Condition> writes) {
 
   static Optional<Invariant> of(JsonNode json) {
     return of(InvariantType.UNIQUE, "unique", json)
         .or(() -> of(InvariantType.CONVERGES, "converges", json))
-        .or(() -> of(InvariantType.NEVER_DECREASES, "neverDecreases", json));
+        .or(() -> of(InvariantType.NEVER_DECREASES, "neverDecreases", json))
+        .or(() -> of(InvariantType.NEVER_STALE, "neverStale", json));
   }
 
   private static Optional<Invariant> of(InvariantType type, String field, JsonNode json) {
@@ -37,6 +40,7 @@ public record Invariant(
                     json.path("per").valueStream().map(JsonNode::asText).toList(),
                     json.path("group").asText(),
                     json.path("members").asText(),
-                    json.path("durable").asBoolean()));
+                    json.path("durable").asBoolean(),
+                    Evidence.oneOrMany(json.path("writes")).map(Condition::of).toList()));
   }
 }

@@ -22,6 +22,9 @@ final class ComparedProcess {
 
   long usedAt;
 
+  /** The latest end of its calls, in an invariant that orders them. */
+  long latestEnd;
+
   // Its latest key and value, in an invariant whose keys rise within a run.
   int keyRun = -1;
   double index;

@@ -90,6 +90,7 @@ public final class InvariantRule implements SpanRule {
                   kind.same(), !invariant.members().isEmpty(), reporter, memory.keys(), onDropped);
           case NEVER_DECREASES ->
               new RisingValues(kind.name(), invariant, memory.keys(), onDropped);
+          case NEVER_STALE -> new FreshValues(invariant, memory.keys(), onDropped);
         };
   }
 
@@ -210,10 +211,10 @@ public final class InvariantRule implements SpanRule {
   }
 
   private List<Criterion> criteriaOf(Comparison.Violation violation) {
-    if (invariant.type() == InvariantType.NEVER_DECREASES) {
-      ReportedValue peak = violation.values().get(0);
-      String name = nameOfPeak(violation.example());
-      return List.of(new Criterion(peak.node().name(), name, peak.value(), false));
+    if (invariant.type().isOrdered()) {
+      String node = violation.example().node().name();
+      String peak = violation.values().get(0).value();
+      return List.of(new Criterion(node, nameOfPeak(violation.example()), peak, false));
     }
     double index = hasRuns() ? Double.NaN : indexOf(violation.example());
     ComparedGroup group = violation.group();
@@ -253,7 +254,7 @@ public final class InvariantRule implements SpanRule {
   public void evaluate(long now) {
     evaluatedAt = now;
     violations.report(comparison.violations(now), now);
-    if (invariant.type() == InvariantType.NEVER_DECREASES) {
+    if (invariant.type().isOrdered()) {
       peaks.verify(
           it ->
               it.criteria().stream().filter(each -> each.name().startsWith(name() + " ")).toList(),

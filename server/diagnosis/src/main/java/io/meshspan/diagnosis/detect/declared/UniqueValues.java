@@ -160,7 +160,8 @@ final class UniqueValues implements Comparison {
             conflict.example(),
             conflict.since(),
             Math.max(conflict.since(), conflict.example().span().endEpochNanos()),
-            sides.stream().filter(each -> each.spans >= needed).count() > 1));
+            sides.stream().filter(each -> each.spans >= needed).count() > 1,
+            false));
   }
 
   private boolean contradict(ComparedGroup group, Side one, Side other) {

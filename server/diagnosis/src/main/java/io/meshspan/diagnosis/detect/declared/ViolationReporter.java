@@ -55,7 +55,7 @@ record ViolationReporter(
     for (Violation each : violations) {
       if (reported.add(each.findingKey())) {
         ComparedGroup group = each.group();
-        boolean comparesNodes = invariant.type() != InvariantType.NEVER_DECREASES;
+        boolean comparesNodes = !invariant.type().isOrdered();
         boolean hasDuplicateIds =
             comparesNodes && !invariant.members().isEmpty() && group.hasDuplicateIds();
         long clusters = each.values().stream().map(group.memberships::clusterOf).distinct().count();
@@ -121,7 +121,11 @@ record ViolationReporter(
             since,
             violation.until(),
             mayBeTwoClusters ? Sentence.SPLIT_OR_TWO_CLUSTERS.with(statement) : statement,
-            sides.stream().map(side -> side.get(0).span()).toList(),
+            (invariant.type().isOrdered()
+                    ? violation.values().stream()
+                    : sides.stream().map(side -> side.get(0)))
+                .map(ReportedValue::span)
+                .toList(),
             isHint ? List.of() : criteriaOf.apply(violation)),
         invariant.type() == InvariantType.UNIQUE
             ? Math.max(FindingLog.HOLD, keep - UniqueValues.CONFIRMATION)
@@ -134,6 +138,7 @@ record ViolationReporter(
     AttributeValue first = new AttributeValue.StringValue(violation.values().get(0).value());
     String texts =
         sides.stream().limit(MAX_SIDES).map(this::textOf).collect(Collectors.joining("; "));
+    String call = violation.isAfterWrite() ? "write" : invariant.writes().isEmpty() ? "call" : "read";
     int more = sides.size() - MAX_SIDES;
     List<Subject> subjects = violation.findingKey().subjects();
     Map<String, Object> words =
@@ -145,6 +150,7 @@ record ViolationReporter(
             Map.entry("lasted", Duration.ofNanos(violation.until() - violation.since())),
             Map.entry("first", first),
             Map.entry("peak", first),
+            Map.entry("earlier", violation.values().get(0).node().name() + "'s " + call),
             Map.entry("sides", more > 0 ? texts + "; and " + more + " more" : texts));
     return new DeclaredSentence(kind, violation.example(), words).statement();
   }
