@@ -11,6 +11,7 @@ import io.meshspan.bench.backend.StartBench;
 import io.meshspan.bench.cassandra.CassandraBench;
 import io.meshspan.bench.changes.ChangePrompts;
 import io.meshspan.bench.faults.FaultBench;
+import io.meshspan.bench.history.HistoryBench;
 import io.meshspan.bench.kafka.KafkaBench;
 import io.meshspan.bench.requests.PetClinicBench;
 import io.meshspan.bench.requests.RequestBench;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
       FaultBench.class,
       FootprintBench.class,
       HaltBench.class,
+      HistoryBench.class,
       KafkaBench.class,
       PetClinicBench.class,
       RequestBench.class,

@@ -13,6 +13,7 @@ import io.meshspan.examples.DaoSpans;
 import io.meshspan.examples.EbpfSpans;
 import io.meshspan.examples.EvidenceSpans;
 import io.meshspan.examples.FlSpans;
+import io.meshspan.examples.HistoryCalls;
 import io.meshspan.examples.LedgerSpans;
 import io.meshspan.examples.MapeKSpans;
 import io.meshspan.examples.MeshSpans;
@@ -76,6 +77,14 @@ final class FamilyGuidesTest {
     recorded.crdt().satisfiesInvariants();
     recorded.crdt().crdtStatus().hasVersion("{node-1=1, node-2=1}").times(2);
     assertThat(traces()).filteredOn("crdt.broadcast crdt.merge"::equals).hasSize(2);
+  }
+
+  @Test
+  void theRecordedCallsAreLinearizable() throws Exception {
+    run(HistoryCalls::main, "history");
+
+    recorded.history().isLinearizable();
+    recorded.history().satisfiesInvariants();
   }
 
   @Test

@@ -22,8 +22,10 @@ final class ComparedProcess {
 
   long usedAt;
 
-  /** The latest end of its calls, in an invariant that orders them. */
+  // The latest end of its calls, and the most by which a recent one was behind that.
   long latestEnd;
+  long disorder;
+  long disorderAt;
 
   // Its latest key and value, in an invariant whose keys rise within a run.
   int keyRun = -1;

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +27,40 @@ final class FreshValues implements Comparison {
   /** Those since the last evaluation. Only a whole batch shows how late its spans are. */
   private final List<Arrival> arrivals = new ArrayList<>();
 
+  /** For each two clients, their clearest violation that a step of a clock may still explain. */
+  private final Map<List<ComparedProcess>, Suspect> suspects = new LinkedHashMap<>();
+
   private record Arrival(Key key, Call call, SpanReport report) {}
+
+  private static final class Suspect {
+    final Call earlier;
+    final Arrival later;
+    boolean isCertain;
+
+    Suspect(Call earlier, Arrival later) {
+      this.earlier = earlier;
+      this.later = later;
+      isCertain = CallOrder.isCertain(earlier, later.call());
+    }
+
+    long gap() {
+      return CallOrder.gap(earlier, later.call());
+    }
+
+    Violation violation() {
+      ComparedGroup group = later.key().group();
+      Call call = later.call();
+      return new Violation(
+          group.findingKey,
+          group,
+          List.of(earlier.value, call.value),
+          later.report(),
+          call.start - gap(),
+          call.start,
+          true,
+          earlier.isWrite);
+    }
+  }
 
   FreshValues(Invariant invariant, int maxKeys, Runnable onDropped) {
     this.invariant = invariant;
@@ -59,47 +93,45 @@ final class FreshValues implements Comparison {
               call.value.sender(), call.value, (last, own) -> last.at() == own.at() ? last : own));
     }
     arrivals.sort(Comparator.comparingLong(it -> it.call().estimatedEnd));
-    Map<ComparedGroup, Violation> found = new HashMap<>();
-    for (Arrival each : arrivals) {
-      Call call = each.call();
-      List<Call> earlier = byKey.getOrAdd(each.key(), any -> new ArrayList<>(2), now);
-      Call missed = null;
-      boolean isNews = true;
-      for (Call other : earlier) {
-        int change = call.version.compareTo(other.version);
-        if ((change < 0 || (change == 0 && call.isWrite && other.isWrite))
-            && (missed == null || (other.isWrite && !missed.isWrite))
-            && !other.value.span().equals(call.value.span())
-            && order.precedes(other, call)) {
-          missed = other;
-        } else if (change >= 0 && other.isWrite && !call.isWrite) {
-          order.onSeen(other, call);
-        }
-        isNews &= change > 0 || !other.value.sender().equals(call.value.sender());
-      }
-      if (missed != null) {
-        found.putIfAbsent(each.key().group(), violationOf(missed, each));
-      }
-      if (isNews) {
-        remember(call, earlier);
-      }
-    }
+    arrivals.forEach(each -> compare(each, now));
     arrivals.clear();
-    return List.copyOf(found.values());
+    List<Violation> found =
+        suspects.values().stream().filter(it -> it.isCertain).map(Suspect::violation).toList();
+    suspects.values().removeIf(it -> it.isCertain || now - it.later.report().at() > MINUTE);
+    return found;
   }
 
-  private static Violation violationOf(Call missed, Arrival stale) {
-    ComparedGroup group = stale.key().group();
-    Call call = stale.call();
-    return new Violation(
-        group.findingKey,
-        group,
-        List.of(missed.value, call.value),
-        stale.report(),
-        call.start - CallOrder.gap(missed, call),
-        call.start,
-        true,
-        missed.isWrite);
+  private void compare(Arrival arrival, long now) {
+    Call call = arrival.call();
+    ComparedGroup group = arrival.key().group();
+    List<Call> earlier = byKey.getOrAdd(arrival.key(), any -> new ArrayList<>(2), now);
+    Call missed = null;
+    boolean isNews = true;
+    for (Call other : earlier) {
+      int change = call.version.compareTo(other.version);
+      if ((change < 0 || (change == 0 && call.isWrite && other.isWrite))
+          && (missed == null || (other.isWrite && !missed.isWrite))
+          && order.precedes(other, call)
+          && group.isContinuous(other.value, call.value)) {
+        missed = other;
+      } else if (change >= 0 && other.isWrite && (change > 0 || !call.isWrite)) {
+        order.onSeen(other, call);
+        Suspect suspect = suspects.get(List.of(other.value.sender(), call.value.sender()));
+        if (suspect != null) {
+          suspect.isCertain |= CallOrder.confirms(other, call, suspect.earlier, suspect.later.call());
+        }
+      }
+      isNews &= change > 0 || !other.value.sender().equals(call.value.sender());
+    }
+    if (missed != null) {
+      suspects.merge(
+          List.of(missed.value.sender(), call.value.sender()),
+          new Suspect(missed, arrival),
+          (old, next) -> !old.isCertain && (next.isCertain || next.gap() > old.gap()) ? next : old);
+    }
+    if (isNews) {
+      remember(call, earlier);
+    }
   }
 
   private static void remember(Call call, List<Call> all) {

@@ -1,0 +1,2 @@
+/** The speed of the linearizability checker. */
+package io.meshspan.bench.history;
