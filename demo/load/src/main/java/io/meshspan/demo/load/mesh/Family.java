@@ -19,7 +19,8 @@ public enum Family {
   CONTRACT("contract"),
   REPLICATION("replication"),
   CONSUMER_GROUP("consumer_group"),
-  RUNTIME("runtime");
+  RUNTIME("runtime"),
+  HISTORY("history");
 
   private final String key;
 

@@ -47,6 +47,7 @@ final class ScenarioMix {
     ReplicationScenarios replication = new ReplicationScenarios(context);
     ConsumerGroupScenarios consumers = new ConsumerGroupScenarios(context);
     RuntimeScenarios runtime = new RuntimeScenarios(context);
+    HistoryScenarios history = new HistoryScenarios(context, seed);
 
     ScenarioMix mix = new ScenarioMix(families, context.random());
     mix.add(Family.MAPE_K, 30, mapeK::cycle);
@@ -94,6 +95,7 @@ final class ScenarioMix {
     mix.add(Family.CONSUMER_GROUP, 0.03, consumers::transaction);
     mix.add(Family.RUNTIME, 0.04, runtime::status);
     mix.add(Family.RUNTIME, 0.03, runtime::restart);
+    mix.add(Family.HISTORY, 0.1, history::writeAndRead);
     return mix;
   }
 

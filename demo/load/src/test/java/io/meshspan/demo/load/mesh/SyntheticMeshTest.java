@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.api.catalog.SpanCatalog;
 import io.meshspan.api.catalog.SpanDescription;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.common.CompletableResultCode;
@@ -72,6 +73,37 @@ final class SyntheticMeshTest {
         assertThat(Gathered.texts(span, "raft.voters")).hasSameElementsAs(byNode.keySet());
       }
     }
+  }
+
+  @Test
+  void readsReturnTheLastWriteEvenWhenScenariosOverlap() {
+    Gathered gathered = new Gathered();
+    try (SyntheticMesh mesh =
+        SyntheticMesh.seeded(3).families(EnumSet.of(Family.HISTORY)).exportingTo(gathered, 512)) {
+      for (int i = 0; i < 1_000; i++) {
+        mesh.play(Gathered.START + i * 10_000L);
+      }
+    }
+    Map<String, SpanData> lastCalls = new HashMap<>();
+    for (SpanData call :
+        gathered.spans().stream()
+            .sorted(Comparator.comparingLong(SpanData::getStartEpochNanos))
+            .toList()) {
+      SpanData last = lastCalls.put(Gathered.text(call, "history.key"), call);
+      if (Gathered.text(call, "history.type").equals("read")) {
+        assertThat(Gathered.text(call, "history.value"))
+            .isEqualTo(Gathered.text(last, "history.value"));
+        assertThat(version(call)).isEqualTo(version(last));
+      } else if (last != null) {
+        assertThat(call.getStartEpochNanos()).isGreaterThan(last.getEndEpochNanos());
+        assertThat(version(call)).isGreaterThan(version(last));
+      }
+    }
+    assertThat(gathered.spans()).hasSize(2_000);
+  }
+
+  private static long version(SpanData call) {
+    return call.getAttributes().get(AttributeKey.longKey("history.version"));
   }
 
   @Test
