@@ -54,7 +54,8 @@ import org.apache.ratis.util.TimeDuration;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Reads return this node's replica, which may be behind the leader's.
+ * <p>Thread-safe. Only {@link #readRegister} is linearizable. Other reads return this node's
+ * replica, which may be behind the leader's.
  */
 public final class ReplicatedSettings implements AutoCloseable {
   /** Long enough for five JVMs that start at once on two cores. */
@@ -72,7 +73,7 @@ public final class ReplicatedSettings implements AutoCloseable {
 
   /**
    * Entries between two snapshots, and entries that the log keeps before a snapshot for slow
-   * followers. About three hours of the demo.
+   * followers. Less than an hour of the demo.
    */
   public static final int SNAPSHOT_EVERY = 10_000;
 
@@ -185,6 +186,10 @@ public final class ReplicatedSettings implements AutoCloseable {
     // By default a server shuts down for good after its JVM was suspended for a minute, like on a
     // laptop that slept.
     RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(365, TimeUnit.DAYS));
+    // A client retries for up to two minutes. By default a server forgets a write after one, and
+    // would apply it again.
+    RaftServerConfigKeys.RetryCache.setExpiryTime(
+        properties, TimeDuration.valueOf(3, TimeUnit.MINUTES));
     return properties;
   }
 
@@ -206,15 +211,42 @@ public final class ReplicatedSettings implements AutoCloseable {
    * @return the index of the log entry; fails if no leader was found
    */
   public CompletableFuture<Long> write(String key, String value) {
-    return append(new SettingWrite(key, value).encode());
+    return send(new SettingWrite(key, value).encode()).thenApply(RaftClientReply::getLogIndex);
   }
 
   /** Appends an entry for {@link EntryReader}. Otherwise like {@link #write}. */
   public CompletableFuture<Long> append(Bytes content) {
-    return append(SettingsStateMachine.forReader(content));
+    return send(SettingsStateMachine.forReader(content)).thenApply(RaftClientReply::getLogIndex);
   }
 
-  private CompletableFuture<Long> append(byte[] entry) {
+  /** Writes the register like {@link #write}. A write that fails may still take effect. */
+  public CompletableFuture<RegisterState> writeRegister(String value) {
+    return callRegister(new SettingWrite(RegisterState.KEY, value).encode());
+  }
+
+  /**
+   * Reads the register through the log, which is linearizable. By default, Ratis answers a query
+   * from the state of a leader that may have been deposed.
+   */
+  public CompletableFuture<RegisterState> readRegister() {
+    return callRegister(SettingsStateMachine.READ_REGISTER.toArray());
+  }
+
+  /** The register in this node's replica. */
+  public RegisterState localRegister() {
+    return RegisterState.decode(stateMachine.register(), server.getId().toString());
+  }
+
+  private CompletableFuture<RegisterState> callRegister(byte[] entry) {
+    return send(entry)
+        .thenApply(
+            reply ->
+                RegisterState.decode(
+                    reply.getMessage().getContent().toStringUtf8(),
+                    reply.getServerId().toString()));
+  }
+
+  private CompletableFuture<RaftClientReply> send(byte[] entry) {
     RaftClient client = latestClient.get();
     return client
         .async()
@@ -225,7 +257,7 @@ public final class ReplicatedSettings implements AutoCloseable {
               if (!reply.isSuccess()) {
                 throw new IllegalStateException("write failed: " + reply.getException());
               }
-              return reply.getLogIndex();
+              return reply;
             });
   }
 

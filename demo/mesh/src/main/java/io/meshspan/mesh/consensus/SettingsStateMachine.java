@@ -32,6 +32,9 @@ final class SettingsStateMachine extends BaseStateMachine {
   /** Prefix of entries for {@link EntryReader}; no key of a setting starts with it. */
   private static final Bytes READER_PREFIX = Bytes.of(new byte[] {0});
 
+  /** The entry that reads the register. It has no {@code =}, so it is not a write. */
+  static final Bytes READ_REGISTER = Bytes.of(new byte[] {'?'});
+
   /** Entries from one hash of the settings to the next: a few seconds of an idle mesh. */
   private static final int HASH_EVERY = 5;
 
@@ -130,16 +133,29 @@ final class SettingsStateMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     Bytes content = Bytes.of(entry.getStateMachineLogEntry().getLogData().toByteArray());
+    Message reply = Message.EMPTY;
     if (content.startsWith(READER_PREFIX)) {
       reader.onEntry(entry.getIndex(), content.slice(READER_PREFIX.size(), content.size()));
     } else {
       SettingWrite.decode(content.toArray())
           .filter(write -> !write.key().equals(fault.get().skippedKey()))
-          .ifPresent(write -> settings.put(write.key(), write.value()));
+          .ifPresent(write -> apply(write, entry.getIndex()));
+      reply = Message.valueOf(register());
     }
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     observer.applied(entry.getIndex(), RatisTracing.requestOf(transaction));
-    return CompletableFuture.completedFuture(Message.EMPTY);
+    return CompletableFuture.completedFuture(reply);
+  }
+
+  private void apply(SettingWrite write, long index) {
+    boolean isRegister = write.key().equals(RegisterState.KEY);
+    settings.put(
+        write.key(), isRegister ? RegisterState.encode(index, write.value()) : write.value());
+  }
+
+  /** The encoded {@link RegisterState}. */
+  String register() {
+    return settings.getOrDefault(RegisterState.KEY, RegisterState.EMPTY);
   }
 
   /** Returns the hash of the settings, or null if none is due at this index. */

@@ -149,6 +149,30 @@ class ReplicatedSettingsTest {
   }
 
   @Test
+  void aDeposedLeaderReadsTheLatestWriteAlthoughItsReplicaIsStale() throws Exception {
+    RegisterState empty = running.get(leader()).readRegister().get(60, SECONDS);
+    assertThat(empty.value()).isEmpty();
+    assertThat(empty.version()).isZero();
+
+    NodeId alone = leader();
+    for (NodeId node : NODES) {
+      Set<NodeId> beyond = node.equals(alone) ? othersThan(alone) : Set.of(alone);
+      running.get(node).injectFault(new RaftFault(beyond, Set.of(), Duration.ZERO, ""));
+    }
+    NodeId near = othersThan(alone).iterator().next();
+    RegisterState written = running.get(near).writeRegister("a b").get(60, SECONDS);
+    assertThat(written.version()).isPositive();
+    assertThat(written.server()).isNotEqualTo(alone.toString());
+    CompletableFuture<RegisterState> read = running.get(alone).readRegister();
+    assertThat(running.get(alone).localRegister())
+        .isEqualTo(new RegisterState(0, Optional.empty(), alone.toString()));
+
+    running.values().forEach(settings -> settings.injectFault(RaftFault.NONE));
+    assertThat(read.get(60, SECONDS).value()).contains("a b");
+    assertThat(read.get().version()).isEqualTo(written.version());
+  }
+
+  @Test
   void aPartitionedLeaderReplacesItsUnreplicatedFirstEntry() throws Exception {
     NodeId unheard = NODES.get(0);
     for (NodeId node : othersThan(unheard)) {
