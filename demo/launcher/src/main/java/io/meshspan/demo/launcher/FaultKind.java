@@ -143,6 +143,12 @@ public enum FaultKind {
       Parameter.NONE,
       "makes the node's state machine skip the writes of one setting",
       "raft.commit whose raft.state.hash differs from its peers' at the same index"),
+  STALE_READ(
+      Target.NODE,
+      Mechanism.PEERS,
+      Parameter.NONE,
+      "isolates the node, such as the leader, and makes it answer reads from its own state",
+      "history.operation that reads a lower history.version than an earlier write returned"),
   FORGED_PROOF(
       Target.NODE,
       Mechanism.COMMAND,

@@ -27,7 +27,7 @@ record LinkState(Duration delay, double loss, boolean isCut) {
 
   static boolean arePartitioned(String one, String other, List<Fault> active) {
     return active.stream()
-        .filter(fault -> fault.kind() == FaultKind.PARTITION)
+        .filter(it -> it.kind() == FaultKind.PARTITION || it.kind() == FaultKind.STALE_READ)
         .anyMatch(fault -> fault.group().contains(one) != fault.group().contains(other));
   }
 }

@@ -68,7 +68,12 @@ final class MeshFaults implements FaultEffects {
       case SIGNAL, CLIENT ->
           throw new IllegalArgumentException(fault.text() + " is not a command to the mesh");
       case LINK -> updateLink(fault.target(), active);
-      case PEERS -> updatePeers(active);
+      case PEERS -> {
+        updatePeers(active);
+        if (fault.kind() == FaultKind.STALE_READ) {
+          sendToNodes(fault, isStart ? "begin" : "end");
+        }
+      }
       case IDENTITY -> {
         String command = isStart ? "begin" : "end";
         mesh.identity().send("FAULT " + fault.kind().text() + " " + fault.target(), command);

@@ -17,6 +17,7 @@ final class RandomFaultSchedule implements FaultSchedule {
       Set.of(
           FaultKind.LOCK_CONTENTION,
           FaultKind.SKIPPED_WRITE,
+          FaultKind.STALE_READ,
           FaultKind.FORGED_PROOF,
           FaultKind.STALE_MODEL);
 

@@ -43,6 +43,7 @@ final class Node implements AutoCloseable {
   private static final Duration PUBLISH_EVERY = Duration.ofSeconds(1);
   // A write has 14 spans with five nodes; more would hide the others.
   private static final Duration WRITE_EVERY = Duration.ofSeconds(5);
+  private static final Duration CALL_EVERY = Duration.ofSeconds(3);
   private static final Duration CYCLE_EVERY = Duration.ofSeconds(5);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
   // A round has about 120 spans with five nodes.
@@ -59,6 +60,8 @@ final class Node implements AutoCloseable {
   private final PeriodicTasks tasks = new PeriodicTasks(2);
   // A cycle may block on a write or a join, so it has its own thread.
   private final PeriodicTasks autonomicTasks = new PeriodicTasks(1);
+  // Ratis's client blocks its caller while too many requests are pending.
+  private final PeriodicTasks clientTasks = new PeriodicTasks(1);
   private final RequestResponse requests;
   private final NodeLedger ledger;
   private final ManagedRaft managedRaft;
@@ -184,6 +187,9 @@ final class Node implements AutoCloseable {
     NodeRegistration writer =
         new NodeRegistration(
             context.self(), context.settings(), tracing, context.forwarder()::counts);
+    RegisterClient client =
+        new RegisterClient(
+            context.self(), context.settings(), context.faults(), tracing.meshspan());
     AutonomicLoop loop =
         new AutonomicLoop(
             context.self().toString(),
@@ -197,6 +203,7 @@ final class Node implements AutoCloseable {
         RENEW_LINKS_EVERY, "renewing links", faultCommands::renewLinksIfCertificateIsFaulty);
     tasks.every(REPORT_EBPF_EVERY, "reporting eBPF events", this::reportEbpf);
     autonomicTasks.every(CYCLE_EVERY, "the autonomic loop", loop::cycle);
+    clientTasks.every(CALL_EVERY, "calling the register", client::callNext);
     ledgerTasks.begin(load.betweenTransactions());
     tasks.every(LEARN_EVERY, "federated learning", learning::beginRoundIfLeader);
   }
@@ -282,6 +289,7 @@ final class Node implements AutoCloseable {
   public void close() {
     tracing.meshspan().mesh().nodeStop(context.self().toString()).close();
     autonomicTasks.close();
+    clientTasks.close();
     tasks.close();
     ledgerTasks.close();
     learning.close();

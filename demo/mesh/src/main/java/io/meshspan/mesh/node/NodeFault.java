@@ -12,6 +12,8 @@ enum NodeFault {
   SPLIT_VOTE,
   /** The node does not apply the writes of one setting. */
   SKIPPED_WRITE,
+  /** The node answers its client's reads from its own replica. */
+  STALE_READ,
   /** The node sends messages back to where they came from. */
   ROUTING_LOOP,
   /** The node gets expired certificates. */
