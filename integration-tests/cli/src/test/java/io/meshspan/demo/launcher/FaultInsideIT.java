@@ -65,6 +65,7 @@ final class FaultInsideIT {
       whatNobodyVotesOnIsDefeatedAndTheNextProposalIsVotedOn();
       nodesThatDisagreeAreFound();
       theNodesHaveAsMuchToSayAsWasAskedFor();
+      aDeposedLeaderThatAnswersReadsIsFound();
       assertThat(Files.readString(folder.resolve("faults.jsonl")))
           .contains("\"missed-quorum\",\"target\":\"mesh\"")
           .contains("\"end\",\"fault\":1,");
@@ -145,6 +146,25 @@ final class FaultInsideIT {
         isFoundAndResolved(FaultKind.FORGED_PROOF, "node-2", "invalid-proof", any -> true);
     JsonNode trace = api.get("/api/traces/" + forged.path("traces").path(0).asText());
     assertThat(trace.findValuesAsText("serviceName")).contains("node-2");
+  }
+
+  private void aDeposedLeaderThatAnswersReadsIsFound() throws Exception {
+    assertThat(findings("stale-read")).as("after the other faults").isEmpty();
+    String said =
+        ordered(
+            FaultProtocol.startRequest(
+                Fault.withDefaults(FaultKind.STALE_READ, Fault.LEADER, LONG)));
+    String leader = said.replaceAll("Fault [0-9]+: stale-read (node-[0-9]).*", "$1");
+    JsonNode found =
+        awaitFinding(
+            "stale-read", it -> it.path("sentence").asText().contains("'s write"), PATIENCE);
+    assertThat(found.path("rootCause").asText())
+        .matches(
+            "%1$s's read of register got version [0-9]+ from %1$s, .+ after (?!%1$s)node-[0-9]'s"
+                    .formatted(leader)
+                + " write had returned version [0-9]+\\.");
+    end(Integer.parseInt(said.replaceAll("Fault ([0-9]+).*", "$1")));
+    awaitFinding("stale-read", it -> it.path("state").asText().equals("resolved"), PATIENCE);
   }
 
   private static boolean isAlone(String node, JsonNode finding) {
