@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Selects the rows that explain a violation. Its whole causal past would be most of the run. */
@@ -16,6 +18,10 @@ final class Relevance {
   private static final int LEAD = 12;
 
   private static final int UNRELATED = 7;
+
+  /** For clients' calls, the servers' states with such an attribute are shown. */
+  private static final Predicate<String> OF_LEADERSHIP =
+      Pattern.compile("\\.(role|term|epoch|ballot|leader\\.id)$").asPredicate();
 
   private final Violation violation;
   private final List<Step> conflicts;
@@ -26,9 +32,6 @@ final class Relevance {
 
   /** Whether the conflict is between clients. Their servers then show how it came about. */
   private final boolean isOfCalls;
-
-  /** For calls, the protocols in their traces. Without any, all states are shown. */
-  private final Set<String> serverFamilies = new HashSet<>();
 
   /** Some of the steps must be conflicts. */
   Relevance(Violation violation, List<Step> steps, Map<DiagramSpan.Id, DiagramSpan> spans) {
@@ -53,10 +56,8 @@ final class Relevance {
     for (Step each : steps) {
       if (isOfCalls && traces.contains(each.span.id().trace())) {
         nodes.add(each.to);
-        serverFamilies.add(Labels.isTyped(each.span.name()) ? each.span.family() : "");
       }
     }
-    serverFamilies.removeAll(List.of("", "mesh", example.family()));
     for (Step each : conflicts) {
       for (DiagramSpan span = each.span; span != null && ancestors.add(span.id()); ) {
         span = span.parent().map(spans::get).orElse(null);
@@ -120,7 +121,10 @@ final class Relevance {
     } else if (isContext && isOwn(step)) {
       return 2;
     } else if (isOfCalls) {
-      return traces.contains(step.span.id().trace()) ? 3 : isContext ? 5 : UNRELATED;
+      // Kernel events are in the traces that they interrupt.
+      boolean isOfCall =
+          traces.contains(step.span.id().trace()) && !step.span.family().equals("ebpf");
+      return isOfCall ? 3 : isContext ? 5 : UNRELATED;
     } else if (sharesKey(step)) {
       return 3;
     } else if (traces.contains(step.span.id().trace())) {
@@ -138,7 +142,7 @@ final class Relevance {
     String family = step.span.family();
     return step.isOfProcess()
         || family.equals(example.family())
-        || (isOfCalls && (serverFamilies.isEmpty() || serverFamilies.contains(family)))
+        || (isOfCalls && step.span.attributes().keySet().stream().anyMatch(OF_LEADERSHIP))
         || violation.attribute().startsWith(family + ".");
   }
 

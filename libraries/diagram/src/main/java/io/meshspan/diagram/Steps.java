@@ -82,7 +82,7 @@ final class Steps {
     if (isSend
         && !received.contains(span.id())
         && (withReceipts.contains(span.name()) || !parents.contains(span.id()))) {
-      steps.add(withoutReceipt(span));
+      steps.add(withoutReceipt(span, isKept));
     } else if (sender.isEmpty() && (isKept || !isSend || !received.contains(span.id()))) {
       steps.add(step(span, RowType.ACTION, span.attributes(), span.node()));
     }
@@ -115,7 +115,7 @@ final class Steps {
     return step;
   }
 
-  private Step withoutReceipt(DiagramSpan span) {
+  private Step withoutReceipt(DiagramSpan span, boolean isKept) {
     String peer = labels.peerOf(span.node(), span.attributes());
     boolean isUnanswered =
         span.error().isPresent()
@@ -126,8 +126,10 @@ final class Steps {
                             && NO_ANSWER.matcher(it.getValue()).matches());
     boolean isLost =
         isComplete && span.start() < settledAt && !openTraces.contains(span.id().trace());
+    // A call that violates an invariant has had an answer.
+    boolean isAnswered = isKept && span.kind() == DiagramSpan.Kind.CLIENT && !isUnanswered;
     RowType type =
-        withReceipts.contains(span.name())
+        withReceipts.contains(span.name()) && !isAnswered
             ? isLost ? RowType.LOST : RowType.UNCONFIRMED
             : peer.isEmpty()
                 ? RowType.ACTION

@@ -74,7 +74,7 @@ final class Explanation {
                 first.is(READ)
                     ? first.client() + " had read " + valueOf(first.value())
                     : nameOf(first) + " was acknowledged"),
-        Stream.of(source, write, missed).flatMap(Optional::stream));
+        Stream.of(source, write, Optional.of(first)).flatMap(Optional::stream));
   }
 
   private boolean precedesCulprit(Operation other) {

@@ -197,7 +197,7 @@ final class ClientHistoriesTest {
       long real = all.stream().filter(Outcome::hasViolation).count();
       System.out.printf("%s, %s: found %d of %d, invented %d%n", delivery, bug, found, real, invented);
 
-      assertThat(invented).as("%s", bug).isLessThanOrEqualTo(delivery == Delivery.MANY_STEPS ? HISTORIES / 5 : 0);
+      assertThat(invented).as("%s", bug).isLessThanOrEqualTo(delivery == Delivery.MANY_STEPS ? HISTORIES / 10 : 0);
       assertThat(found > 0).as("%s", bug).isEqualTo(bug != Bug.NONE);
     }
   }

@@ -35,10 +35,11 @@ final class StaleReadsTest {
   }
 
   @Test
-  void aClientThatMissesItsOwnWriteIsReported() {
+  void theFirstReadThatMissesAWriteIsReported() {
     start("c1", "a");
     call("c1", 0, "write", 5).add();
     call("c1", 0.3125, "read", 4).add();
+    call("c1", 9, "read", 4).add();
 
     assertThat(sentences())
         .containsExactly(

@@ -171,7 +171,14 @@ public final class Diagrams {
             .toList();
     String title = "Incident " + incident.id() + ": " + Secrets.mask(finding.report().sentence());
     Optional<Violation> violation =
-        invariantsOf(finding).stream().flatMap(it -> violationOf(it, cited).stream()).findFirst();
+        invariantsOf(finding).stream()
+            .map(
+                it ->
+                    it.type() == InvariantType.NEVER_STALE
+                        ? staleCall(it, evidence)
+                        : violationOf(it, cited))
+            .flatMap(Optional::stream)
+            .findFirst();
     if (violation.isPresent()) {
       return ofViolation(queries, title, cited, violation.get(), finding.report().since(), maxRows);
     } else if (!invariantsOf(finding).isEmpty()) {
@@ -210,7 +217,7 @@ public final class Diagrams {
       long since,
       int maxRows) {
     long last =
-        cited.stream()
+        spans.stream()
             .filter(it -> violation.spans().contains(DiagramSpans.idOf(it)))
             .mapToLong(Span::endEpochNanos)
             .max()
@@ -283,17 +290,42 @@ public final class Diagrams {
     return reports.describer().kindOf(finding).invariants();
   }
 
+  /** The evidence begins with the missed call. It lacks a stale one of the same trace and node. */
+  private Optional<Violation> staleCall(Invariant invariant, List<SpanRef> evidence) {
+    List<Span> cited =
+        evidence.stream()
+            .limit(2)
+            .flatMap(ref -> spans.stream().filter(it -> ref.spanId().equals(Optional.of(it.spanId()))))
+            .toList();
+    if (cited.isEmpty() || cited.size() < Math.min(2, evidence.size())) {
+      return Optional.empty();
+    }
+    Span missed = cited.get(0);
+    SpanFields own = SpanFields.of(missed);
+    Predicate<SpanFields> isOlder =
+        it ->
+            it.decimal(invariant.attribute()) < own.decimal(invariant.attribute())
+                && invariant.per().stream().allMatch(key -> it.text(key).equals(own.text(key)));
+    return Stream.concat(
+            spans.stream()
+                .filter(it -> it.traceId().equals(missed.traceId()))
+                .filter(it -> it.startEpochNanos() > missed.endEpochNanos())
+                .filter(it -> isOlder.test(SpanFields.of(it))),
+            cited.stream().skip(1))
+        .findFirst()
+        .map(stale -> Set.copyOf(List.of(DiagramSpans.idOf(missed), DiagramSpans.idOf(stale))))
+        .map(calls -> new Violation(calls, invariant.attribute(), invariant.per(), List.of()));
+  }
+
   /** The evidence of a lasting violation has several conflicts. This is the first. */
   private static Optional<Violation> violationOf(Invariant invariant, List<Span> cited) {
     Map<List<String>, Map<String, DiagramSpan.Id>> conflicts = new LinkedHashMap<>();
-    boolean mayBeEqual = invariant.type() == InvariantType.NEVER_STALE; // two writes of one version
     for (Span span : cited) {
       SpanFields fields = SpanFields.of(span);
-      String value = fields.text(invariant.attribute());
       conflicts
           .computeIfAbsent(
               invariant.per().stream().map(fields::text).toList(), any -> new LinkedHashMap<>())
-          .putIfAbsent(mayBeEqual ? span.spanId().hex() : value, DiagramSpans.idOf(span));
+          .putIfAbsent(fields.text(invariant.attribute()), DiagramSpans.idOf(span));
     }
     return conflicts.values().stream()
         .filter(it -> it.size() > 1)

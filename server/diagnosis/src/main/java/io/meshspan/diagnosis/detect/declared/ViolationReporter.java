@@ -107,7 +107,14 @@ record ViolationReporter(
       Violation violation, long since, Confidence confidence, boolean mayBeTwoClusters, long now) {
     List<List<ReportedValue>> sides = sidesOf(violation.values());
     FindingKey key = violation.findingKey();
-    Statement statement = statementOf(violation, sides);
+    Statement latest = statementOf(violation, sides);
+    // The first stale read is nearest to the cause, and is the one that the diagram shows.
+    Statement statement =
+        reporter
+            .find(key)
+            .filter(any -> invariant.type() == InvariantType.NEVER_STALE)
+            .map(open -> new Statement("{}", it -> it.isEmpty() ? open.sentence() : latest.values().apply(it)))
+            .orElse(latest);
     Limits limits = reporter.limits(key);
     boolean hasOwnKeep = limits.has(Limit.KEEP) || invariant.type() == InvariantType.CONVERGES;
     long keep = hasOwnKeep ? limits.nanos(Limit.KEEP) : KEEP_CONFLICT;
