@@ -44,9 +44,9 @@ public final class HistoryBench implements Callable<Integer> {
     Arguments.require(spec, clone == null || peer != null, "give Porcupine's test executable too");
     int differences = clone == null ? 0 : compare();
     timeMillion("reads and writes of one key", "write", 1, false);
-    timeMillion("the same, with a stale read at the end", "write", 1, true);
+    timeMillion("of those, with a stale read at the end", "write", 1, true);
     timeMillion("reads and writes of 1,000 keys", "write", 1_000, false);
-    timeMillion("reads and cas of one key", "cas", 1, false);
+    timeMillion("reads, writes and cas of one key", "cas", 1, false);
     return differences == 0 ? 0 : 1;
   }
 
@@ -120,14 +120,15 @@ public final class HistoryBench implements Callable<Integer> {
     for (int time = 0; time < 1_000_000; time++) {
       int key = random.nextInt(keys);
       boolean isWrite = random.nextBoolean() && time < 999_999;
+      String type = !isWrite ? "read" : random.nextBoolean() ? write : "write";
       String old = values[key];
       values[key] = isWrite ? "v" + time : isStale && time == 999_999 ? "" : old;
       history.add(
           new Operation(
               "k" + key,
-              isWrite ? write : "read",
+              type,
               values[key],
-              isWrite && write.equals("cas") ? old : "",
+              type.equals("cas") ? old : "",
               "",
               isWrite && random.nextInt(100) == 0 ? Outcome.UNKNOWN : Outcome.OK,
               (long) time - random.nextInt(20),

@@ -127,7 +127,7 @@ public final class Linearizability {
     if (ownSearch != null) {
       return run(() -> ownSearch.apply(all), all, maxSteps, deadline);
     }
-    List<Operation> suspects = UniqueWrites.conflictIn(all).orElse(all);
+    List<Operation> suspects = UniqueWrites.suspectsIn(all);
     return suspects.isEmpty()
         ? Optional.of(Verdict.LINEARIZABLE)
         : run(() -> new Register(suspects).search(), suspects, maxSteps, deadline);
@@ -143,7 +143,6 @@ public final class Linearizability {
         case FOUND -> Optional.of(Verdict.LINEARIZABLE);
         case EXHAUSTED -> Optional.of(explain(search, all));
         case STOPPED -> Optional.empty();
-        case OUT_OF_MEMORY -> Optional.of(tooHard(all, "memory"));
       };
     } catch (OutOfMemoryError e) { // the size of a model's states is unknown
       return Optional.of(tooHard(all, "memory"));

@@ -30,8 +30,7 @@ final class Search<S> {
   enum Result {
     FOUND,
     EXHAUSTED,
-    STOPPED,
-    OUT_OF_MEMORY
+    STOPPED
   }
 
   private final Model<S> model;
@@ -112,14 +111,19 @@ final class Search<S> {
     }
   }
 
-  /** Stops after so many steps, or at the deadline by {@code System.nanoTime()}. */
+  /**
+   * Stops after so many steps, or at the deadline by {@code System.nanoTime()}.
+   *
+   * @param maxBytes beyond this, it forgets the visited configurations
+   */
   Result run(long maxSteps, long deadline, long maxBytes) {
     Step step = enter(new Step(null, NONE, NONE, initial, new BitSet()));
     for (long steps = 1; next[known] != known; steps++) {
       if (steps > maxSteps || (steps % 256 == 0 && System.nanoTime() - deadline > 0)) {
         return Result.STOPPED;
       } else if (bytes > maxBytes) {
-        return Result.OUT_OF_MEMORY;
+        visited.clear();
+        bytes = 0;
       }
       int index = nextCandidate(step);
       if (index != NONE) {

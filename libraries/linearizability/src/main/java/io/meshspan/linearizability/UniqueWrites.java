@@ -1,8 +1,10 @@
 package io.meshspan.linearizability;
 
+import static io.meshspan.linearizability.Operation.APPEND;
+import static io.meshspan.linearizability.Operation.CAS;
 import static io.meshspan.linearizability.Operation.READ;
-import static io.meshspan.linearizability.Operation.WRITE;
 
+import io.meshspan.linearizability.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,74 +13,145 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks reads and writes of unique values in O(n log n), after Gibbons and Korach, Testing Shared
- * Memories, 1997. A write and the reads of its value are adjacent in any linearization. So there is
- * one unless two such clusters must each come before the other, or a read precedes its write.
+ * Checks a register with unique values in O(n log n), after Gibbons and Korach, Testing Shared
+ * Memories, 1997. A write, the compare-and-sets that continue it, and their reads form a chain.
+ * Chains do not interleave in any linearization. So there is one unless a chain is out of order, or
+ * two chains must each come before the other.
  */
 final class UniqueWrites {
-  private UniqueWrites() {}
+  private final List<Operation> operations;
+  private final Map<String, Value> byText;
+  private final List<Value> values = new ArrayList<>();
 
-  private static final class Cluster {
-    final String value;
-    final long writtenFrom;
+  /** A value, with the times of its write and reads. The first of a chain gets those of all. */
+  private static final class Value {
+    /** Null for the empty register. */
+    final Operation write;
+
     long firstEnd;
     long lastStart;
+    Value next;
+    Value chain;
+    boolean isLinked;
+    boolean isOrdered;
 
-    Cluster(String value, long start, long end) {
-      this.value = value;
-      writtenFrom = start;
-      firstEnd = end;
-      lastStart = start;
+    Value(Operation write) {
+      this.write = write;
+      firstEnd = write == null ? Long.MIN_VALUE : write.deadline();
+      lastStart = write == null ? Long.MIN_VALUE : write.start();
+    }
+
+    boolean isFromCas() {
+      return write != null && write.is(CAS);
+    }
+
+    void include(long start, long end) {
+      lastStart = Math.max(lastStart, start);
+      firstEnd = Math.min(firstEnd, end);
     }
   }
 
-  /**
-   * Returns the operations of at most two values that are not linearizable, or none. Returns empty
-   * if this algorithm does not apply.
-   */
-  static Optional<List<Operation>> conflictIn(List<Operation> operations) {
-    Map<String, Cluster> byValue = new HashMap<>(operations.size());
-    List<Cluster> clusters = new ArrayList<>();
-    clusters.add(new Cluster("", Long.MIN_VALUE, Long.MIN_VALUE));
-    byValue.put("", clusters.get(0));
+  private UniqueWrites(List<Operation> operations) {
+    this.operations = operations;
+    byText = new HashMap<>(operations.size());
+  }
+
+  /** Returns the operations that are left to search: few, none, or all if values repeat. */
+  static List<Operation> suspectsIn(List<Operation> operations) {
+    UniqueWrites register = new UniqueWrites(operations);
+    return register.collect() && register.link()
+        ? register.conflict().orElseGet(register::unchecked)
+        : operations;
+  }
+
+  private boolean collect() {
+    values.add(new Value(null));
+    byText.put("", values.get(0));
     for (Operation each : operations) {
-      if (!each.is(READ)) {
-        Cluster cluster = new Cluster(each.value(), each.start(), each.deadline());
-        if (!each.is(WRITE) || byValue.put(each.value(), cluster) != null) {
-          return Optional.empty();
+      if (!each.isReadOnly()) {
+        Value value = new Value(each);
+        values.add(value);
+        if (each.is(APPEND) || byText.put(each.value(), value) != null) {
+          return false;
         }
-        clusters.add(cluster);
       }
     }
-    List<Operation> unwritten = List.of();
     for (Operation each : operations) {
-      Cluster cluster = each.is(READ) ? byValue.get(each.value()) : null;
-      if (cluster != null) {
-        cluster.firstEnd = Math.min(cluster.firstEnd, each.end());
-        cluster.lastStart = Math.max(cluster.lastStart, each.start());
-      } else if (each.is(READ) && unwritten.isEmpty()) {
-        unwritten = List.of(each);
+      Value read = each.is(READ) ? byText.get(each.value()) : null;
+      if (read != null) {
+        read.include(each.start(), each.end());
       }
     }
-    clusters.sort(Comparator.comparingLong(it -> it.firstEnd));
-    int oldest = 0; // the first cluster that may still be read
-    for (int i = 0; i < clusters.size(); i++) {
-      Cluster cluster = clusters.get(i);
-      while (oldest < i && clusters.get(oldest).lastStart <= cluster.firstEnd) {
+    return true;
+  }
+
+  /** Returns false unless the compare-and-sets that have taken effect form chains. */
+  private boolean link() {
+    for (Value each : values) {
+      Value value = each;
+      while (each.firstEnd < Long.MAX_VALUE && value.isFromCas() && !value.isLinked) {
+        Value previous = byText.get(value.write.expected());
+        if (previous == null || previous.next != null) {
+          return false;
+        }
+        previous.next = value;
+        value.isLinked = true;
+        value = previous;
+      }
+    }
+    for (Value first : values) {
+      for (Value it = first.isFromCas() ? null : first; it != null; it = it.next) {
+        it.chain = first;
+      }
+    }
+    return values.stream().noneMatch(it -> it.isLinked && it.chain == null);
+  }
+
+  private Optional<List<Operation>> conflict() {
+    List<Value> chains = new ArrayList<>(values);
+    chains.removeIf(Value::isFromCas);
+    for (Value first : chains) {
+      first.isOrdered = first.write == null || first.write.start() <= first.firstEnd;
+      for (Value it = first.next; it != null; it = it.next) {
+        first.isOrdered &= Math.max(first.lastStart, it.write.start()) <= it.firstEnd;
+        first.include(it.lastStart, it.firstEnd);
+      }
+    }
+    chains.sort(Comparator.comparingLong(it -> it.firstEnd));
+    int oldest = 0; // the first chain that may still be read
+    for (int i = 0; i < chains.size(); i++) {
+      Value chain = chains.get(i);
+      while (oldest < i && chains.get(oldest).lastStart <= chain.firstEnd) {
         oldest++;
       }
-      if (cluster.firstEnd < cluster.writtenFrom) {
-        return Optional.of(operationsOf(cluster, cluster, operations));
-      } else if (oldest < i && clusters.get(oldest).firstEnd < cluster.lastStart) {
-        return Optional.of(operationsOf(clusters.get(oldest), cluster, operations));
+      if (oldest < i && chains.get(oldest).firstEnd < chain.lastStart) {
+        return Optional.of(operationsOf(List.of(chains.get(oldest), chain)));
+      } else if (!chain.isOrdered) {
+        return Optional.of(operationsOf(List.of(chain)));
       }
     }
-    return Optional.of(unwritten);
+    return Optional.empty();
   }
 
-  private static List<Operation> operationsOf(Cluster one, Cluster other, List<Operation> all) {
-    return all.stream()
-        .filter(it -> it.value().equals(one.value) || it.value().equals(other.value))
+  private List<Operation> operationsOf(List<Value> chains) {
+    return operations.stream()
+        .filter(
+            each -> {
+              Value value = each.outcome() == Outcome.MISMATCH ? null : byText.get(each.value());
+              return value != null && value.chain != null && chains.contains(value.chain);
+            })
         .toList();
+  }
+
+  /** Chains say nothing about a read of a value that nobody wrote, or about a mismatch. */
+  private List<Operation> unchecked() {
+    return operations.stream()
+        .filter(it -> it.is(READ) && !byText.containsKey(it.value()))
+        .findFirst()
+        .map(List::of)
+        .orElse(
+            operations.stream().anyMatch(it -> it.outcome() == Outcome.MISMATCH)
+                ? operations
+                : List.of());
   }
 }
