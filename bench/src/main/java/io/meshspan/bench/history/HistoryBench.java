@@ -58,7 +58,8 @@ public final class HistoryBench implements Callable<Integer> {
         .forEach(
             it ->
                 expected.put(
-                    clone.resolve("test_data/jepsen/etcd_%03d.log".formatted(Integer.parseInt(it.group(1)))),
+                    clone.resolve(
+                        "test_data/jepsen/etcd_%03d.log".formatted(Integer.parseInt(it.group(1)))),
                     it.group(2).equals("true")));
     for (String clients : List.of("01", "10", "50")) {
       expected.put(clone.resolve("test_data/kv/c" + clients + "-ok.txt"), true);
@@ -74,7 +75,8 @@ public final class HistoryBench implements Callable<Integer> {
       for (var each : expected.entrySet()) {
         List<Operation> history = JepsenLog.parse(Files.readAllLines(each.getKey()));
         Answer answer = Linearizability.ofRegisters().check(history).answer();
-        differences += answer == (each.getValue() ? Answer.LINEARIZABLE : Answer.NOT_LINEARIZABLE) ? 0 : 1;
+        differences +=
+            answer == (each.getValue() ? Answer.LINEARIZABLE : Answer.NOT_LINEARIZABLE) ? 0 : 1;
       }
       ours[round] = cpuMillis() - start;
       cold = round == 0 ? cpuMillis() : cold;
@@ -85,7 +87,8 @@ public final class HistoryBench implements Callable<Integer> {
     double median = (double) theirs[ROUNDS / 2];
     System.out.printf("%d of %d verdicts differ from Porcupine's.%n", differences, expected.size());
     System.out.printf("Processor time to read and check them; Porcupine: %.0f ms%n", median);
-    System.out.printf("  warm: %d ms, %.2fx%n", ours[ROUNDS / 2], (double) ours[ROUNDS / 2] / median);
+    System.out.printf(
+        "  warm: %d ms, %.2fx%n", ours[ROUNDS / 2], (double) ours[ROUNDS / 2] / median);
     System.out.printf("  cold, with the JVM's start: %d ms, %.2fx%n", cold, (double) cold / median);
     return differences;
   }
@@ -102,7 +105,11 @@ public final class HistoryBench implements Callable<Integer> {
     return Pattern.compile("(\\d+)m([\\d.]+)s")
         .matcher(output)
         .results()
-        .mapToLong(it -> Math.round(60_000 * Double.parseDouble(it.group(1)) + 1_000 * Double.parseDouble(it.group(2))))
+        .mapToLong(
+            it ->
+                Math.round(
+                    60_000 * Double.parseDouble(it.group(1))
+                        + 1_000 * Double.parseDouble(it.group(2))))
         .sum();
   }
 
@@ -127,6 +134,7 @@ public final class HistoryBench implements Callable<Integer> {
           new Operation(
               "k" + key,
               type,
+              false,
               values[key],
               type.equals("cas") ? old : "",
               "",

@@ -27,7 +27,8 @@ final class JepsenLog {
       if (!line.find()) {
         continue;
       }
-      String type = Map.of("get", "read", "put", "write").getOrDefault(line.group(3), line.group(3));
+      String type =
+          Map.of("get", "read", "put", "write").getOrDefault(line.group(3), line.group(3));
       String text = line.group(5).replaceAll("^nil}?$|^[\\[\"]|]$|\"}$", "");
       Event event =
           new Event(
@@ -51,6 +52,7 @@ final class JepsenLog {
     return new Operation(
         call.key(),
         call.type(),
+        false,
         (call.type().equals("read") ? reply : call).values().get(1),
         call.values().get(0),
         "",

@@ -38,7 +38,11 @@ public final class DiagramCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ReportSource source;
 
-  @Option(names = "--family", paramLabel = "NAME", description = "Only this family, such as raft. For files, history shows the calls that are not linearizable, if there are any.")
+  @Option(
+      names = "--family",
+      paramLabel = "NAME",
+      description =
+          "Only this family, such as raft. For files, history shows the calls that are not linearizable, if there are any.")
   private Optional<String> family = Optional.empty();
 
   @Option(

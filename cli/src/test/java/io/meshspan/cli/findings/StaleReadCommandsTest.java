@@ -48,7 +48,12 @@ final class StaleReadCommandsTest {
 
   private static List<String> conflictsIn(CommandOutput diagram) {
     assertThat(diagram.out()).contains("n1 is: leader, term 1", "is now: leader, term 2");
-    return diagram.out().lines().filter(it -> it.startsWith("!")).map(it -> it.substring(8, 10)).toList();
+    return diagram
+        .out()
+        .lines()
+        .filter(it -> it.startsWith("!"))
+        .map(it -> it.substring(8, 10))
+        .toList();
   }
 
   @ParameterizedTest

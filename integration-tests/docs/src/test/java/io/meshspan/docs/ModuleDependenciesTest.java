@@ -94,7 +94,12 @@ final class ModuleDependenciesTest {
     assertThat(ofMainCodeIn("server"))
         .allMatch(
             each ->
-                each.isTo("server", "conventions", "libraries/append-log", "libraries/diagram", "libraries/linearizability"));
+                each.isTo(
+                    "server",
+                    "conventions",
+                    "libraries/append-log",
+                    "libraries/diagram",
+                    "libraries/linearizability"));
   }
 
   @Test

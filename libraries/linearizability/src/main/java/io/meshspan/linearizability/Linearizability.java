@@ -10,8 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Checks whether operations can be put into one order that respects their times and a sequential
@@ -39,32 +40,42 @@ public final class Linearizability {
   private final Duration limit;
   private final boolean mayLackWrites;
 
+  /** Takes a key, and it or one of its values. Returns the text that a sentence may show. */
+  private final BinaryOperator<String> mask;
+
   private Linearizability(
-      Function<List<Operation>, Search<?>> ownSearch, Duration limit, boolean mayLackWrites) {
+      Function<List<Operation>, Search<?>> ownSearch,
+      Duration limit,
+      boolean mayLackWrites,
+      BinaryOperator<String> mask) {
     this.ownSearch = ownSearch;
     this.limit = limit;
     this.mayLackWrites = mayLackWrites;
+    this.mask = mask;
   }
 
   /** Each key is a register that is empty at first, with read, write, cas and append. */
   public static Linearizability ofRegisters() {
-    return new Linearizability(null, DEFAULT_LIMIT, false);
+    return new Linearizability(null, DEFAULT_LIMIT, false, (key, text) -> text);
   }
 
   /** Each key begins in this state, and follows the model. */
   public static <S> Linearizability of(S initial, Model<S> model) {
     return new Linearizability(
-        all -> new Search<>(all, initial, model, it -> it), DEFAULT_LIMIT, false);
+        all -> new Search<>(all, initial, model, it -> it),
+        DEFAULT_LIMIT,
+        false,
+        (key, text) -> text);
   }
 
   /** The verdict is undecided after this time, by default 30 s. */
   public Linearizability withTimeLimit(Duration time) {
-    return new Linearizability(ownSearch, time, mayLackWrites);
+    return new Linearizability(ownSearch, time, mayLackWrites, mask);
   }
 
-  /** A value that nobody has written then shows a missing operation, and no violation. */
-  Linearizability withMissingWrites() {
-    return new Linearizability(ownSearch, limit, true);
+  /** Unless the spans are complete, a value that nobody has written shows a missing one. */
+  Linearizability forSpans(boolean isComplete, BinaryOperator<String> masking) {
+    return new Linearizability(ownSearch, limit, !isComplete, masking);
   }
 
   /**
@@ -73,14 +84,14 @@ public final class Linearizability {
    * @return the violation of one key, if it finds any
    */
   public Verdict check(Collection<Operation> operations) {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadline =
+        System.nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(limit), Long.MAX_VALUE / 2);
     Map<String, List<Operation>> byKey = new LinkedHashMap<>();
     for (Operation each : operations) {
       String flaw = flawOf(each);
       if (!flaw.isEmpty()) {
         return new Verdict(Answer.UNDECIDED, flaw, List.of(each));
-      } else if (each.outcome() != Outcome.FAILED
-          && (each.outcome() != Outcome.UNKNOWN || !each.isReadOnly())) {
+      } else if (each.outcome() != Outcome.UNKNOWN || !each.isReadOnly()) {
         byKey.computeIfAbsent(each.key(), any -> new ArrayList<>()).add(each);
       }
     }
@@ -112,36 +123,30 @@ public final class Linearizability {
   private String flawOf(Operation operation) {
     if (operation.end() < operation.start()) {
       return "an operation ends before it starts.";
-    } else if (ownSearch == null && !Register.TYPES.contains(operation.type())) {
+    } else if (ownSearch == null
+        && (operation.isOwn() || !Register.TYPES.contains(operation.type()))) {
       return "a register has no operation \"%s\". Check it in Java, with a model of your own."
           .formatted(Explanation.shortened(operation.type()));
     }
-    return ownSearch == null && operation.outcome() == Outcome.MISMATCH && !operation.is(Operation.CAS)
+    return ownSearch == null
+            && operation.outcome() == Outcome.MISMATCH
+            && !operation.is(Operation.CAS)
         ? "a " + operation.type() + " has the outcome mismatch, which only a cas can have."
         : "";
   }
 
   /** Returns empty if it has run out of steps or time. */
   private Optional<Verdict> checkKey(List<Operation> all, long stepsEach, long deadline) {
-    long maxSteps = stepsEach * (all.size() + 1000L);
-    if (ownSearch != null) {
-      return run(() -> ownSearch.apply(all), all, maxSteps, deadline);
-    }
-    List<Operation> suspects = UniqueWrites.suspectsIn(all);
-    return suspects.isEmpty()
-        ? Optional.of(Verdict.LINEARIZABLE)
-        : run(() -> new Register(suspects).search(), suspects, maxSteps, deadline);
-  }
-
-  private Optional<Verdict> run(
-      Supplier<Search<?>> create, List<Operation> all, long maxSteps, long deadline) {
     Runtime runtime = Runtime.getRuntime();
+    long maxBytes = runtime.maxMemory() / 3 / Math.min(4, runtime.availableProcessors());
+    List<Operation> effective = all.stream().filter(it -> it.outcome() != Outcome.FAILED).toList();
     try {
-      Search<?> search = create.get();
-      long maxBytes = runtime.maxMemory() / 3 / Math.min(4, runtime.availableProcessors());
-      return switch (search.run(maxSteps, deadline, maxBytes)) {
+      List<Operation> suspects = ownSearch == null ? UniqueWrites.suspectsIn(effective) : effective;
+      Search<?> search =
+          ownSearch == null ? new Register(suspects).search() : ownSearch.apply(suspects);
+      return switch (search.run(stepsEach * (all.size() + 1000L), deadline, maxBytes)) {
         case FOUND -> Optional.of(Verdict.LINEARIZABLE);
-        case EXHAUSTED -> Optional.of(explain(search, all));
+        case EXHAUSTED -> Optional.of(explain(search, suspects, all));
         case STOPPED -> Optional.empty();
       };
     } catch (OutOfMemoryError e) { // the size of a model's states is unknown
@@ -149,26 +154,21 @@ public final class Linearizability {
     }
   }
 
-  private Verdict explain(Search<?> search, List<Operation> all) {
-    Explanation explanation = new Explanation(search);
+  private Verdict explain(Search<?> search, List<Operation> suspects, List<Operation> all) {
+    Explanation explanation = new Explanation(search, mask);
     if (ownSearch != null) {
       return explanation.ofOwnModel();
-    } else if (new Register(all).isWritten(search.culprit().compared())) {
-      return explanation.ofRegister(all);
     }
-    Verdict verdict = explanation.ofUnwrittenValue();
-    return mayLackWrites
-        ? new Verdict(
-            Answer.UNDECIDED,
-            verdict.reason() + " Spans may be missing, or the key was not empty at first.",
-            verdict.operations())
-        : verdict;
+    return new Register(suspects).isWritten(search.culprit().compared())
+        ? explanation.ofRegister(suspects)
+        : explanation.ofUnwrittenValue(all, mayLackWrites);
   }
 
-  private static Verdict tooHard(List<Operation> operations, String resource) {
+  private Verdict tooHard(List<Operation> operations, String resource) {
+    String key = operations.get(0).key();
     return Verdict.undecided(
-        ("the check of the key %s has reached its limit of %s. Write unique values, or use more"
-                + " keys with fewer concurrent calls on each.")
-            .formatted(Explanation.shortened(operations.get(0).key()), resource));
+        ("the check of the key %s has reached its limit of %s. Use more keys, with fewer concurrent"
+                + " calls on each. Unique values without mismatches are fastest.")
+            .formatted(Explanation.shortened(mask.apply("", key)), resource));
   }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Model<S> {
   /**
-   * Returns the state after the operation, or empty if the operation is impossible in this state.
-   * An operation of type {@code read}, or with the outcome {@code MISMATCH}, must keep the state.
+   * Returns the state after the operation, or empty if the operation is impossible in this state. A
+   * built-in {@code read}, or an operation with the outcome {@code MISMATCH}, must keep the state.
    */
   Optional<S> apply(S state, Operation operation);
 }

@@ -1,9 +1,13 @@
 package io.meshspan.linearizability;
 
+import java.util.Objects;
+
 /**
  * One call of a client. Absent texts are "", so an empty value is the same as none.
  *
- * @param type {@code read}, {@code write}, {@code cas}, {@code append}, or a name of your own model
+ * @param type {@code read}, {@code write}, {@code cas} or {@code append}; or the name of one of
+ *     your own
+ * @param isOwn whether it is an operation of your own, whatever its name
  * @param value what was written, appended or read; for an operation of your own, its argument
  * @param expected what a {@code cas} expected
  * @param result what an operation of your own returned
@@ -14,6 +18,7 @@ package io.meshspan.linearizability;
 public record Operation(
     String key,
     String type,
+    boolean isOwn,
     String value,
     String expected,
     String result,
@@ -44,13 +49,17 @@ public record Operation(
     return type.equals(name);
   }
 
-  /** Whether this is its result. Any result is possible if its outcome is unknown. */
+  /** Whether it has returned this, or null for nothing. With an unknown outcome, it may have. */
   public boolean mayHaveReturned(Object answer) {
-    return outcome == Outcome.UNKNOWN || result.equals(String.valueOf(answer));
+    return outcome == Outcome.UNKNOWN || returned().equals(Objects.toString(answer, ""));
+  }
+
+  String returned() {
+    return !isOwn && is(READ) ? value : result;
   }
 
   boolean isReadOnly() {
-    return is(READ) || outcome == Outcome.MISMATCH;
+    return (!isOwn && is(READ)) || outcome == Outcome.MISMATCH;
   }
 
   /** The latest time at which it can take effect. */

@@ -32,7 +32,8 @@ final class Register implements Model<String> {
   Register(List<Operation> operations) {
     this.operations = operations;
     hasMismatch = operations.stream().anyMatch(it -> it.outcome() == Outcome.MISMATCH);
-    compared = operations.stream().anyMatch(it -> it.is(APPEND)) ? new TreeSet<>() : new HashSet<>();
+    compared =
+        operations.stream().anyMatch(it -> it.is(APPEND)) ? new TreeSet<>() : new HashSet<>();
     operations.stream()
         .filter(it -> it.is(READ) || it.is(CAS))
         .forEach(it -> compared.add(it.compared()));
@@ -64,7 +65,8 @@ final class Register implements Model<String> {
     return new Search<>(
         operations.stream()
             .filter(
-                it -> it.outcome() != Outcome.UNKNOWN || hasMismatch || !effectOf(it).equals(unseen))
+                it ->
+                    it.outcome() != Outcome.UNKNOWN || hasMismatch || !effectOf(it).equals(unseen))
             .toList(),
         "",
         this,

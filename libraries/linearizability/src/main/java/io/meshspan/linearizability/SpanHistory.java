@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -32,20 +33,21 @@ public final class SpanHistory<T> {
   private static final Set<Integer> TRUNCATED = Set.of(4095, 4096);
 
   private static final String HASH = "hmac:";
-  private static final String MISSING = "a span has no valid %s. Is it dropped by redaction?";
+  private static final String MISSING =
+      "a span has no %s. Set it, and check that redaction keeps it.";
 
   private final List<Operation> operations = new ArrayList<>();
-  private final Map<Operation, Origin<T>> origins = new IdentityHashMap<>();
-  private final Set<String> typesWithOutcome = new HashSet<>();
+  private final IdentityHashMap<Operation, Origin<T>> origins = new IdentityHashMap<>();
+  private boolean hasWriteWithOutcome;
   private Optional<Verdict> flaw = Optional.empty();
 
   /**
    * Where an operation was recorded.
    *
    * @param process differs between processes, which may hash values with different keys
-   * @param clock differs between clocks that may disagree
+   * @param clock differs between clocks that may disagree; "" if that is unknown
    */
-  public record Origin<T>(T span, String client, Object process, Object clock, boolean isSampled) {}
+  public record Origin<T>(T span, String client, Object process, String clock, boolean isSampled) {}
 
   /** Takes a span's attributes as texts; "" for an absent one. Each span is added once. */
   public void add(UnaryOperator<String> attributes, long start, long end, Origin<T> origin) {
@@ -59,6 +61,7 @@ public final class SpanHistory<T> {
         new Operation(
             attributes.apply("history.key"),
             type.equals("other") ? attributes.apply("history.name") : type,
+            type.equals("other"),
             attributes.apply("history.value"),
             attributes.apply("history.expected"),
             attributes.apply("history.result"),
@@ -69,7 +72,7 @@ public final class SpanHistory<T> {
             attributes.apply("history.server.id"));
     operations.add(operation);
     origins.put(operation, origin);
-    known.ifPresent(any -> typesWithOutcome.add(operation.type()));
+    hasWriteWithOutcome |= known.isPresent() && !type.equals(Operation.READ);
     String reason = "";
     if (origin.isSampled()) {
       reason = "the history is sampled, so operations are missing. Record all traces.";
@@ -77,10 +80,12 @@ public final class SpanHistory<T> {
       reason = MISSING.formatted("history.key");
     } else if (operation.type().isEmpty()) {
       reason = MISSING.formatted(type.isEmpty() ? "history.type" : "history.name");
-    } else if (known.isEmpty() && !outcome.isEmpty()) {
-      reason = MISSING.formatted("history.outcome");
+    } else if ((known.isEmpty() && !outcome.isEmpty())
+        || (!operation.isOwn() && !Register.TYPES.contains(type))) {
+      reason = "a span has an unknown history.type or history.outcome. Check their spelling.";
     } else if (textsOf(operation).anyMatch(it -> TRUNCATED.contains(it.length()))) {
-      reason = "a value was cut at 4,096 characters. Record its hash, or use more keys.";
+      reason =
+          "a value has 4,096 characters, where longer ones are cut. Record its hash, or use more keys.";
     }
     if (flaw.isEmpty() && !reason.isEmpty()) {
       flaw = Optional.of(new Verdict(Answer.UNDECIDED, reason, List.of(operation)));
@@ -96,20 +101,26 @@ public final class SpanHistory<T> {
    * Checks the spans so far.
    *
    * @param isComplete whether it is certain that no span is missing
+   * @param mask takes a key or "", and a text; returns what the verdict may show of that text
    */
-  public Verdict check(Linearizability checker, boolean isComplete) {
+  public Verdict check(Linearizability checker, boolean isComplete, BinaryOperator<String> mask) {
     Optional<Verdict> refusal = flaw.or(() -> gap().or(this::hashes).map(Verdict::undecided));
-    if (refusal.isPresent()) {
-      return refusal.get();
+    Verdict verdict = refusal.orElseGet(() -> checker.forSpans(isComplete, mask).check(operations));
+    if (verdict.answer() != Answer.NOT_LINEARIZABLE) {
+      return verdict;
     }
-    Verdict verdict = (isComplete ? checker : checker.withMissingWrites()).check(operations);
-    long clocks = verdict.operations().stream().map(it -> origins.get(it).clock()).distinct().count();
-    return verdict.answer() == Answer.NOT_LINEARIZABLE && clocks > 1
-        ? new Verdict(
-            Answer.UNDECIDED,
-            verdict.reason() + " That is a violation if the clocks of these clients agree.",
-            verdict.operations())
-        : verdict;
+    String key = verdict.operations().get(0).key();
+    List<Origin<T>> all =
+        operations.stream().filter(it -> it.key().equals(key)).map(origins::get).toList();
+    if (all.stream().map(Origin::clock).distinct().count() > 1) {
+      String reason = verdict.reason() + " That is a violation if the clocks of the hosts agree.";
+      return new Verdict(Answer.UNDECIDED, reason, verdict.operations());
+    }
+    boolean isAssumed =
+        all.get(0).clock().isEmpty() && all.stream().map(Origin::process).distinct().count() > 1;
+    String reason =
+        verdict.reason() + (isAssumed ? " This assumes that the clients have one clock." : "");
+    return new Verdict(verdict.answer(), reason, verdict.operations());
   }
 
   /** Why a pass would prove nothing. */
@@ -120,24 +131,24 @@ public final class SpanHistory<T> {
         .noneMatch(
             it ->
                 (it.outcome() == Outcome.OK || it.outcome() == Outcome.MISMATCH)
-                    && !it.is(Operation.WRITE)
-                    && !it.is(Operation.APPEND))) {
-      return Optional.of("no read or cas has the outcome ok, so nothing was seen.");
-    } else if (operations.stream().allMatch(it -> it.value().isEmpty() && Register.TYPES.contains(it.type()))) {
-      return Optional.of("no span has a history.value: nothing was written, or redaction drops it.");
+                    && (it.isOwn() || it.isReadOnly() || it.is(Operation.CAS)))) {
+      return Optional.of("no read or cas has succeeded, so there is no value to check.");
+    } else if (operations.stream().allMatch(it -> it.value().isEmpty() && !it.isOwn())) {
+      return Optional.of(
+          "no span has a history.value: nothing was written, or redaction drops it.");
     }
     return operations.stream()
-        .filter(it -> !typesWithOutcome.contains(it.type()))
+        .filter(it -> !hasWriteWithOutcome && !it.isReadOnly())
         .skip(2) // a few calls may all have ended with an exception
         .findFirst()
-        .map(it -> "no " + it.type() + " has a history.outcome. Set it when the call returns.");
+        .map(any -> "no write has a history.outcome. Set it when the call returns.");
   }
 
   /** Why hashes cannot be compared. One equal hash shows that two processes have the same key. */
   private Optional<String> hashes() {
     Map<Object, Set<String>> byProcess = new HashMap<>();
     for (Operation each : operations) {
-      if (each.is(Operation.APPEND) && each.value().startsWith(HASH)) {
+      if (!each.isOwn() && each.is(Operation.APPEND) && each.value().startsWith(HASH)) {
         return Optional.of("the values of appends are hashed, so they cannot be joined.");
       }
       for (String hash : textsOf(each).filter(it -> it.startsWith(HASH)).toList()) {
@@ -156,7 +167,7 @@ public final class SpanHistory<T> {
             && !isMixed(it -> Stream.of(it.value(), it.expected(), it.result()))
         ? Optional.empty()
         : Optional.of(
-            "keys or values are hashed in different ways. Give all clients the same redaction"
+            "the hashes of keys or values cannot be compared. Give all clients the same redaction"
                 + " settings, with one MESHSPAN_REDACTION_KEY.");
   }
 

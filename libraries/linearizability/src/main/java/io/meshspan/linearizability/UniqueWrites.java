@@ -56,7 +56,10 @@ final class UniqueWrites {
     byText = new HashMap<>(operations.size());
   }
 
-  /** Returns the operations that are left to search: few, none, or all if values repeat. */
+  /**
+   * Takes no failed operations. Returns those that are left to search: few, none, or all if values
+   * repeat.
+   */
   static List<Operation> suspectsIn(List<Operation> operations) {
     UniqueWrites register = new UniqueWrites(operations);
     return register.collect() && register.link()

@@ -24,6 +24,7 @@ final class Histories {
               return new Operation(
                   words[4],
                   words[3],
+                  isOwn,
                   values[isOwn ? 0 : values.length - 1],
                   !isOwn && values.length > 1 ? values[0] : "",
                   isOwn && values.length > 1 ? values[1] : "",
@@ -47,7 +48,8 @@ final class Histories {
       boolean isPossible =
           next.outcome() == Outcome.MISMATCH
               ? !matches
-              : next.outcome() != Outcome.FAILED && (matches || next.is("write") || next.is("append"));
+              : next.outcome() != Outcome.FAILED
+                  && (matches || next.is("write") || next.is("append"));
       if (isPossible && left.stream().allMatch(it -> isOptional(it) || it.end() >= next.start())) {
         List<Operation> rest = new ArrayList<>(left);
         rest.remove(i);

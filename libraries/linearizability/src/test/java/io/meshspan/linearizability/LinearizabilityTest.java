@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.linearizability.Verdict.Answer;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,9 @@ final class LinearizabilityTest {
           0 1 c1 write x 4; 2001 2002 c2 read x - | c2 read x and found nothing, 2.0 s after c1's write of 4 was acknowledged.
           0 1 c1 write x 4; 2 3 c1 write x -; 4 5 c2 read x 4 | c2 read x = 4, 1.0 ms after c1's delete was acknowledged.
           0 1 c2 read x 4; 2 3 c1 write x 4 | c2 read x = 4, before c1's write of 4 began.
-          0 1 c1 write x 4 failed; 2 3 c2 read x 4 | c2 read x = 4, but no recorded operation wrote that value.
+          0 1 c1 write x 4 failed; 2 3 c2 read x 4 | c2 read x = 4, although c1's write of 4 had failed.
+          2 3 c2 read x 4 | c2 read x = 4, but no recorded operation wrote that value.
+          0 1 c1 write x 1; 3 5 c1 cas x 1>2; 3 6 c2 cas x 1>3 | c2's cas of x expected 1 and succeeded, which conflicts with c1's cas to 2.
           0 1 c1 cas x ->1; 2 3 c2 cas x ->2 | c2's cas of x expected nothing and succeeded, 1.0 ms after c1's cas to 1 was acknowledged.
           0 1 c1 write x 1; 2 3 c2 cas x 1>2 mismatch | c2's cas of x expected 1 and got a mismatch, 1.0 ms after c1's write of 1 was acknowledged.
           0 1 c1 append x a; 2 3 c2 append x b; 4 5 c1 append x c; 6 7 c3 read x ac | c3 read x = ac, 3.0 ms after c2's append of b was acknowledged.
@@ -75,8 +78,8 @@ final class LinearizabilityTest {
         .isEqualTo(Answer.LINEARIZABLE);
     assertThat(COUNTER.check(parse("0 1 c1 next n ->1", "2 3 c2 next n ->1")))
         .hasToString(
-            "Not linearizable: c2's next() on n returned 1, which the model allows in no order."
-                + " In one order, the state was 1.");
+            "Not linearizable: c2's next() on n returned 1, which the model rejects."
+                + " After one order of the earlier calls, its state is 1.");
   }
 
   /** Each order of the concurrent appends gives another state, and none fits the last call. */
@@ -103,7 +106,8 @@ final class LinearizabilityTest {
     List<Operation> history = hardKey();
     history.addAll(parse("0 1 c3 peek easy ->1"));
 
-    assertThat(stack(Duration.ofDays(1)).check(history).reason()).startsWith("c3's peek() on easy");
+    assertThat(stack(ChronoUnit.FOREVER.getDuration()).check(history).reason())
+        .startsWith("c3's peek() on easy");
   }
 
   @ParameterizedTest

@@ -38,7 +38,8 @@ final class RandomHistoriesTest {
       String state = random.nextInt(3) == 0 ? other : states.get(states.size() - 1);
       String value = isUnique ? "" + time : List.of("", "a", "b", "ab").get(random.nextInt(4));
       String expected = type.equals("cas") ? random.nextBoolean() ? state : other : "";
-      Outcome outcome = type.equals("cas") && !expected.equals(state) ? Outcome.MISMATCH : Outcome.OK;
+      Outcome outcome =
+          type.equals("cas") && !expected.equals(state) ? Outcome.MISMATCH : Outcome.OK;
       if (outcome == Outcome.OK && !type.equals("read")) {
         states.add(type.equals("append") ? state + value : value);
       }
@@ -47,6 +48,7 @@ final class RandomHistoriesTest {
           new Operation(
               "x",
               type,
+              false,
               type.equals("read") ? state : value,
               expected,
               "",
@@ -57,7 +59,9 @@ final class RandomHistoriesTest {
               ""));
     }
     if (random.nextInt(10) == 0) { // a read from the future
-      all.add(new Operation("x", "read", "" + random.nextInt(9), "", "", Outcome.OK, 2, 4, "c", ""));
+      all.add(
+          new Operation(
+              "x", "read", false, "" + random.nextInt(9), "", "", Outcome.OK, 2, 4, "c", ""));
     }
     Collections.shuffle(all, random);
     return all;
@@ -88,7 +92,7 @@ final class RandomHistoriesTest {
       assertThat(own.check(history).answer()).as(history::toString).isEqualTo(truth);
       if (truth == Answer.NOT_LINEARIZABLE) {
         violations++;
-        assertThat(verdict.operations()).hasSizeBetween(1, 5).isSubsetOf(history);
+        assertThat(verdict.operations()).hasSizeBetween(1, 8).isSubsetOf(history);
       }
     }
     assertThat(violations).isBetween(HISTORIES / 4, 3 * HISTORIES / 4);

@@ -97,7 +97,9 @@ public final class Invariant {
     return new Invariant(Type.NEVER_STALE, rule, span, attribute);
   }
 
-  /** For {@link #neverStale}: a span is a write if this attribute matches. No two share a number. */
+  /**
+   * For {@link #neverStale}: a span is a write if this attribute matches. No two share a number.
+   */
   public Invariant writes(String name, String pattern) {
     return with(it -> it.isWrite = it.isWrite.or(matching(name, pattern)));
   }

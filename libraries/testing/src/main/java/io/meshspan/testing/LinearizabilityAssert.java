@@ -54,7 +54,7 @@ abstract sealed class LinearizabilityAssert permits HistoryAssert {
             new SpanHistory.Origin<>(span, OrderedSpans.nodeOf(span), "", "", isSampled));
       }
     }
-    Verdict verdict = history.check(checker, isComplete);
+    Verdict verdict = history.check(checker, isComplete, (key, text) -> text);
     if (verdict.answer() == Verdict.Answer.LINEARIZABLE) {
       return Optional.empty();
     }

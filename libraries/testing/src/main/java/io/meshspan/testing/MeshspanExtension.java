@@ -170,8 +170,7 @@ public final class MeshspanExtension
   public void sometimes(String situation, Consumer<SpansAssert> assertion) {
     if (!"".equals(situations.get(situation))) {
       try {
-        assertion.accept(
-            assertion(/* writesFiles= */ false));
+        assertion.accept(assertion(/* writesFiles= */ false));
         situations.put(situation, "");
       } catch (AssertionError e) {
         String miss =
@@ -204,7 +203,8 @@ public final class MeshspanExtension
 
   private SpansAssert assertion(boolean writesFiles) {
     return new SpansAssert(
-        new Recorded(this::spans, Optional.of(operations), Duration.ZERO, notices::add, writesFiles));
+        new Recorded(
+            this::spans, Optional.of(operations), Duration.ZERO, notices::add, writesFiles));
   }
 
   @Override

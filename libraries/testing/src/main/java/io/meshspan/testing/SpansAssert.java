@@ -36,7 +36,12 @@ public final class SpansAssert extends FamilyAsserts {
    */
   public SpansAssert within(Duration limit) {
     return new SpansAssert(
-        new Recorded(recorded.ended(), recorded.operations(), limit, recorded.isNew(), recorded.writesFiles()));
+        new Recorded(
+            recorded.ended(),
+            recorded.operations(),
+            limit,
+            recorded.isNew(),
+            recorded.writesFiles()));
   }
 
   /** Requires a span with this name. */

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Keeps the clients' calls from their starts: a write may be read before it returns. Thread-safe. */
+/**
+ * Keeps the clients' calls from their starts: a write may be read before it returns. Thread-safe.
+ */
 final class StartedOperations implements SpanProcessor {
   private final Queue<ReadableSpan> spans = new ConcurrentLinkedQueue<>();
 

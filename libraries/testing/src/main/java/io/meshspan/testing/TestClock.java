@@ -40,8 +40,9 @@ final class TestClock implements Clock {
   }
 
   /**
-   * The SDK pairs {@link #now} with its next call of this. If a pause came between two readings, the
-   * times of a whole trace would be off by it, and concurrent calls could seem to have an order.
+   * The SDK pairs {@link #now} with its next call of this. If a pause came between two readings,
+   * the times of a whole trace would be off by it, and concurrent calls could seem to have an
+   * order.
    */
   @Override
   public long nanoTime() {

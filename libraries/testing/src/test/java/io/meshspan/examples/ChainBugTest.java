@@ -31,6 +31,7 @@ final class ChainBugTest {
 
     assertThat(Files.readAllLines(Path.of("../../docs/applications/test-a-protocol.md")))
         .contains(failure.lines().findFirst().orElseThrow())
-        .containsAll(Files.readAllLines(diagram).stream().filter(it -> it.contains("00:00:00.")).toList());
+        .containsAll(
+            Files.readAllLines(diagram).stream().filter(it -> it.contains("00:00:00.")).toList());
   }
 }

@@ -40,7 +40,12 @@ final class LinearizabilityAssertTest {
     HistorySpans c2 = spans.node("c2").start().history();
     n1.raft().status(1, RaftRole.LEADER).close();
     for (millis = 1; millis <= 4; millis++) {
-      c1.operation("x", WRITE).value("" + millis).version(millis).serverId("n1").outcome(OK).close();
+      c1.operation("x", WRITE)
+          .value("" + millis)
+          .version(millis)
+          .serverId("n1")
+          .outcome(OK)
+          .close();
     }
     n2.raft().status(2, RaftRole.LEADER).close();
     millis = 10;
@@ -54,7 +59,8 @@ final class LinearizabilityAssertTest {
         .startsWith(
             "Not linearizable: c2 read x = 4 from n1, 310 ms after c1's write of 5 was acknowledged.\n");
     assertThat(Files.readString(Path.of(message.replaceAll("(?s).*As text: (.*?)\n.*", "$1"))))
-        .containsSubsequence("n1 is: leader, term 1", "c1 → n1", "leader, term 2", "c1 → n2", "c2 → n1")
+        .containsSubsequence(
+            "n1 is: leader, term 1", "c1 → n1", "leader, term 2", "c1 → n2", "c2 → n1")
         .doesNotContain("value 3");
     assertThatThrownBy(() -> assertThat(spans).history().satisfiesInvariants())
         .hasMessageContainingAll("stale-read", "history.version=5", "history.version=4");
@@ -93,11 +99,25 @@ final class LinearizabilityAssertTest {
   void aHistoryThatProvesNothingDoesNotPass() {
     fails().hasMessage("Undecided: no history.operation has ended.");
     IntStream.range(0, 3).forEach(i -> history.operation("x", WRITE).value("" + i).close());
-    fails().hasMessageStartingWith("Undecided: no read or cas has the outcome ok");
+    fails().hasMessageStartingWith("Undecided: no read or cas has succeeded");
     history.operation("x", READ).value("0").outcome(OK).close();
     fails().hasMessageStartingWith("Undecided: no write has a history.outcome.");
     history.operation("x", WRITE).value("y".repeat(5_000)).outcome(OK).close();
-    fails().hasMessageStartingWith("Undecided: a value was cut");
+    fails().hasMessageStartingWith("Undecided: a value has 4,096 characters");
+  }
+
+  @Test
+  void anOperationOfOnesOwnMayHaveABuiltInNameAndReturnNothing() {
+    history.operation("stream", OTHER).name("read").close(); // may have consumed the first record
+    history.operation("stream", OTHER).name("read").returned("2").outcome(OK).close();
+    history.operation("stream", OTHER).name("read").outcome(OK).close();
+
+    assertThat(spans)
+        .history()
+        .isLinearizable(
+            1,
+            (next, call) ->
+                Optional.of(next + 1).filter(any -> call.mayHaveReturned(next > 2 ? null : next)));
   }
 
   @Test

@@ -95,7 +95,12 @@ final class ClientHistoriesTest {
           boolean isWrite = random.nextInt(3) == 0;
           calls.add(
               new Call(
-                  client, random.nextInt(KEYS), isWrite, start, random.nextDouble(start, end), end));
+                  client,
+                  random.nextInt(KEYS),
+                  isWrite,
+                  start,
+                  random.nextDouble(start, end),
+                  end));
           start = end + random.nextDouble(2 * pause);
         }
       }
@@ -111,7 +116,7 @@ final class ClientHistoriesTest {
     int[] current = new int[KEYS];
     int[] old = new int[KEYS];
     boolean isRolledBack = false;
-    Map<Call, Integer> versions = new IdentityHashMap<>();
+    Map<Call, Integer> versions = new HashMap<>();
     for (Call call : calls) {
       if (bug == Bug.LOST_WRITES && call.at() > until && !isRolledBack) {
         current = old.clone();
@@ -133,7 +138,8 @@ final class ClientHistoriesTest {
     Random random = new Random(seed * 7_919);
     List<Call> calls = calls(random);
     Map<Call, Integer> versions = versions(calls, bug, random);
-    List<Host> hosts = IntStream.range(0, CLIENTS).mapToObj(i -> new Host(i, random, delivery)).toList();
+    List<Host> hosts =
+        IntStream.range(0, CLIENTS).mapToObj(i -> new Host(i, random, delivery)).toList();
     double kept = delivery == Delivery.COMPLETE ? 1 : List.of(1.0, 0.6, 0.2).get(random.nextInt(3));
     calls.removeIf(any -> random.nextDouble() > kept);
     calls.sort(Comparator.comparingDouble(Call::end));
@@ -142,7 +148,7 @@ final class ClientHistoriesTest {
     for (int i = 0; i < CLIENTS; i++) {
       scene.describe("c" + i, "service.name", "app", "mesh.node.id", "c" + i, "host.name", "h" + i);
     }
-    Map<Span, Double> arrivals = new IdentityHashMap<>();
+    IdentityHashMap<Span, Double> arrivals = new IdentityHashMap<>();
     for (Call call : calls) {
       Host host = hosts.get(call.client());
       Span span =
@@ -195,9 +201,12 @@ final class ClientHistoriesTest {
       long found = all.stream().filter(it -> it.isReported() && it.hasViolation()).count();
       long invented = all.stream().filter(it -> it.isReported() && !it.hasViolation()).count();
       long real = all.stream().filter(Outcome::hasViolation).count();
-      System.out.printf("%s, %s: found %d of %d, invented %d%n", delivery, bug, found, real, invented);
+      System.out.printf(
+          "%s, %s: found %d of %d, invented %d%n", delivery, bug, found, real, invented);
 
-      assertThat(invented).as("%s", bug).isLessThanOrEqualTo(delivery == Delivery.MANY_STEPS ? HISTORIES / 10 : 0);
+      assertThat(invented)
+          .as("%s", bug)
+          .isLessThanOrEqualTo(delivery == Delivery.MANY_STEPS ? HISTORIES / 10 : 0);
       assertThat(found > 0).as("%s", bug).isEqualTo(bug != Bug.NONE);
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.finding.FindingState;
+import io.meshspan.store.model.Span;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,15 +36,33 @@ final class StaleReadsTest {
   }
 
   @Test
-  void theFirstReadThatMissesAWriteIsReported() {
+  void theFirstAndTheLatestReadThatMissAWriteAreReported() {
     start("c1", "a");
     call("c1", 0, "write", 5).add();
     call("c1", 0.3125, "read", 4).add();
-    call("c1", 9, "read", 4).add();
+    call("c1", 5, "read", 4).add();
+    call("c1", 9, "read", 3).add();
 
     assertThat(sentences())
         .containsExactly(
-            "c1's read of x got version 4 from n1, 310 ms after c1's write had returned version 5.");
+            "c1's read of x got version 4 from n1, 310 ms after c1's write had returned version 5."
+                + " Most recently, c1's read of x got version 3 from n1, 9.0 s after c1's write had returned version 5.");
+  }
+
+  @Test
+  void aClockThatStepsForwardDuringAWriteInventsNothing() {
+    start("c1", "a");
+    for (int at = 0; at < 10; at++) {
+      call("c1", at - 0.003, "write", at).add();
+    }
+    call("c1", 9.96, "write", 10).lasting(0.03).add();
+    Span stepped = call("c1", 10.48, "read", 9).add();
+
+    assertThat(
+            scene
+                .deliver(it -> Scene.seconds(it.endEpochNanos()) - (it.equals(stepped) ? 0.5 : 0))
+                .findings())
+        .isEmpty();
   }
 
   @Test

@@ -178,7 +178,8 @@ final class CatalogSource {
   static Stream<String> tailRules(Registry registry, Stream<FindingDefinition> findings) {
     return findings
         .flatMap(finding -> finding.evidence().stream())
-        .filter(each -> !each.containsKey("slow") && !each.containsKey(InvariantType.NEVER_STALE.key()))
+        .filter(
+            each -> !each.containsKey("slow") && !each.containsKey(InvariantType.NEVER_STALE.key()))
         .flatMap(
             each ->
                 registry.spans().stream()

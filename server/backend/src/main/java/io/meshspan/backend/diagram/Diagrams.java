@@ -295,7 +295,8 @@ public final class Diagrams {
     List<Span> cited =
         evidence.stream()
             .limit(2)
-            .flatMap(ref -> spans.stream().filter(it -> ref.spanId().equals(Optional.of(it.spanId()))))
+            .flatMap(
+                ref -> spans.stream().filter(it -> ref.spanId().equals(Optional.of(it.spanId()))))
             .toList();
     if (cited.isEmpty() || cited.size() < Math.min(2, evidence.size())) {
       return Optional.empty();

@@ -26,11 +26,7 @@ public final class RecordedHistory {
   private final Map<Resource, ProcessIdentity> processes = new HashMap<>();
 
   /** A verdict, and the spans of its operations. */
-  public record Result(MeshId mesh, Verdict verdict, List<Span> spans) {
-    public String text() {
-      return Secrets.mask(verdict.toString());
-    }
-  }
+  public record Result(MeshId mesh, Verdict verdict, List<Span> spans) {}
 
   /** Ignores other spans than calls. */
   public void add(Span span) {
@@ -49,6 +45,7 @@ public final class RecordedHistory {
               .filter(it -> !it.isEmpty())
               .findFirst()
               .orElse(process.service());
+      long offset = offsets.of(span.resource());
       histories
           .computeIfAbsent(process.mesh(), any -> new SpanHistory<>())
           .add(
@@ -59,13 +56,14 @@ public final class RecordedHistory {
                   span,
                   client,
                   process,
-                  List.of(span.resource().text("host.name"), offsets.of(span.resource())),
+                  span.resource().text("host.name").orElse("") + (offset == 0 ? "" : offset),
                   SamplingThreshold.of(span.traceState()) > 0));
     }
     return histories.entrySet().stream()
         .map(
             each -> {
-              Verdict verdict = each.getValue().check(Linearizability.ofRegisters(), false);
+              Verdict verdict =
+                  each.getValue().check(Linearizability.ofRegisters(), false, Secrets::mask);
               return new Result(
                   each.getKey(),
                   verdict,

@@ -8,6 +8,7 @@ import io.meshspan.diagnosis.finding.FindingKind;
 import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
+import io.meshspan.log.text.Secrets;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.Span;
 import java.util.HashSet;
@@ -78,7 +79,7 @@ final class RecordedInvariants {
         "",
         report.kind(),
         TYPE,
-        report.sentence(),
+        Secrets.mask(report.sentence()),
         report.evidence().size(),
         last.trace().toString(),
         last.spanId().map(Object::toString).orElse(""),

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Compares recorded spans with the registry and its invariants, and checks client histories. A file has no arrival times, so
- * clocks are compared through the calls between processes. Not thread-safe.
+ * Compares recorded spans with the registry and its invariants, and checks client histories. A file
+ * has no arrival times, so clocks are compared through the calls between processes. Not
+ * thread-safe.
  */
 public final class RecordingLint {
   private final LintLog log;
@@ -51,7 +52,8 @@ public final class RecordingLint {
 
   /** What was not checked, and which histories have passed. Call it after {@link #finish}. */
   public Stream<String> notes() {
-    return Stream.concat(invariants.notChecked().map(it -> "Not checked: " + it), notes.stream());
+    return Stream.concat(
+        invariants.notChecked().map(it -> "Not checked: " + it), notes.stream().distinct());
   }
 
   /** Call it once, after the last span. */
@@ -93,7 +95,7 @@ public final class RecordingLint {
             "",
             "",
             "history",
-            result.text(),
+            result.verdict().toString(),
             result.spans().size(),
             last.map(it -> it.traceId().toString()).orElse(""),
             last.map(it -> it.spanId().toString()).orElse(""),

@@ -118,9 +118,14 @@ public final class RecordedReports implements AutoCloseable {
                   .map(id -> diagrams.ofIncident(id, rows))
                   .or(
                       () ->
-                          family.equals(Optional.of("history")) && group.isEmpty() && filter.isEmpty()
+                          family.equals(Optional.of("history"))
+                                  && group.isEmpty()
+                                  && filter.isEmpty()
                               ? violationIn(range, mesh)
-                                  .map(it -> diagrams.ofCalls(it.text(), it.mesh(), it.spans(), rows))
+                                  .map(
+                                      it ->
+                                          diagrams.ofCalls(
+                                              it.verdict().toString(), it.mesh(), it.spans(), rows))
                               : Optional.empty())
                   .orElseGet(
                       () ->

@@ -43,6 +43,7 @@ final class CallOrder {
     final long start;
     final boolean isWrite;
     private final String host;
+    private final long earlierDelay;
 
     // By the backend's clock: when it has probably ended, and when at the latest.
     long estimatedEnd;
@@ -56,6 +57,7 @@ final class CallOrder {
       this.isWrite = isWrite;
       host = report.span().resource().text("host.name").orElse("");
       ComparedProcess sender = value.sender();
+      earlierDelay = sender.earlierClockOffset;
       sender.latestEnd = Math.max(sender.latestEnd, value.end());
       long disorder = sender.latestEnd - value.end();
       if (disorder >= sender.disorder || value.at() - sender.disorderAt > MINUTE) {
@@ -120,7 +122,8 @@ final class CallOrder {
       pair.periodStart = sighting.readEnd();
       pair.best.add(0, sighting);
       pair.best.subList(Math.min(2, pair.best.size()), pair.best.size()).clear();
-    } else if (sighting.readEnd() >= pair.periodStart && sighting.lead() < pair.best.get(0).lead()) {
+    } else if (sighting.readEnd() >= pair.periodStart
+        && sighting.lead() < pair.best.get(0).lead()) {
       pair.best.set(0, sighting);
     }
   }
@@ -130,8 +133,10 @@ final class CallOrder {
     ComparedProcess writer = earlier.value.sender();
     ComparedProcess reader = later.value.sender();
     if (isOneProcess(writer.run, reader.run)) {
-      // Spans that are out of order may show a clock that was set back.
-      return byClocks(earlier, later) > RESOLUTION + 2 * reader.disorder;
+      // A clock that is set back puts spans out of order. One that steps forward shortens delays.
+      long forward =
+          earlier.earlierDelay == Long.MAX_VALUE ? 0 : earlier.earlierDelay - reader.clockOffset;
+      return byClocks(earlier, later) > RESOLUTION + 2 * (reader.disorder + forward);
     }
     Pair pair = writer.equals(reader) ? null : pairs.get(List.of(writer, reader));
     return later.startedBy() > earlier.endedBy

@@ -84,6 +84,8 @@ final class ComparedGroup {
     Node node = run.node();
     String nodeId = node.key().isNamed() ? node.key().id() : node.name();
     process.memberId = memberId.isEmpty() ? nodeId : memberId;
+    process.earlierClockOffset =
+        process.usedAt == now ? process.earlierClockOffset : process.clockOffset;
     process.clockOffset = Math.min(process.clockOffset, now - end);
     process.usedAt = now;
     usedAt = now;

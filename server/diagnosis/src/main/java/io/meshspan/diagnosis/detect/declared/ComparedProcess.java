@@ -17,6 +17,9 @@ final class ComparedProcess {
    */
   long clockOffset = Long.MAX_VALUE;
 
+  /** The same, before its latest batch. */
+  long earlierClockOffset = Long.MAX_VALUE;
+
   /** Equal for processes that have sent an equal hash, and so have the same redaction key. */
   int hashKey;
 

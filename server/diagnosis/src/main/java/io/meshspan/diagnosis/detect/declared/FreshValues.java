@@ -118,7 +118,8 @@ final class FreshValues implements Comparison {
         order.onSeen(other, call);
         Suspect suspect = suspects.get(List.of(other.value.sender(), call.value.sender()));
         if (suspect != null) {
-          suspect.isCertain |= CallOrder.confirms(other, call, suspect.earlier, suspect.later.call());
+          suspect.isCertain |=
+              CallOrder.confirms(other, call, suspect.earlier, suspect.later.call());
         }
       }
       isNews &= change > 0 || !other.value.sender().equals(call.value.sender());
@@ -146,7 +147,8 @@ final class FreshValues implements Comparison {
       double least = Double.MAX_VALUE;
       for (int i = 1; i < all.size() - 1; i++) {
         long from = all.get(i - 1).estimatedEnd;
-        double gap = (double) (all.get(i + 1).estimatedEnd - from) / (double) (newest - from + MILLI);
+        double gap =
+            (double) (all.get(i + 1).estimatedEnd - from) / (double) (newest - from + MILLI);
         densest = gap < least ? i : densest;
         least = Math.min(least, gap);
       }

@@ -48,6 +48,7 @@ record ViolationReporter(
   private static final long KEEP_CONFLICT = 90 * SECOND;
 
   private static final int MAX_SIDES = 4;
+  private static final String LATEST = " Most recently, ";
 
   /** The first violation stands for all with its finding. */
   void report(List<Violation> violations, long now) {
@@ -108,13 +109,10 @@ record ViolationReporter(
     List<List<ReportedValue>> sides = sidesOf(violation.values());
     FindingKey key = violation.findingKey();
     Statement latest = statementOf(violation, sides);
-    // The first stale read is nearest to the cause, and is the one that the diagram shows.
     Statement statement =
-        reporter
-            .find(key)
-            .filter(any -> invariant.type() == InvariantType.NEVER_STALE)
-            .map(open -> new Statement("{}", it -> it.isEmpty() ? open.sentence() : latest.values().apply(it)))
-            .orElse(latest);
+        invariant.type() == InvariantType.NEVER_STALE
+            ? reporter.find(key).map(open -> after(open, latest)).orElse(latest)
+            : latest;
     Limits limits = reporter.limits(key);
     boolean hasOwnKeep = limits.has(Limit.KEEP) || invariant.type() == InvariantType.CONVERGES;
     long keep = hasOwnKeep ? limits.nanos(Limit.KEEP) : KEEP_CONFLICT;
@@ -141,11 +139,19 @@ record ViolationReporter(
     DeclaredFindings.addCheck(kind, key, reporter);
   }
 
+  /** The first stale read is nearest to the cause, and is the one that the diagram shows. */
+  private static Statement after(FindingReport open, Statement latest) {
+    String first = open.sentence().split(LATEST, -1)[0];
+    return new Statement(
+        "{}" + LATEST + latest.template(), it -> it.isEmpty() ? first : latest.values().apply(it));
+  }
+
   private Statement statementOf(Violation violation, List<List<ReportedValue>> sides) {
     AttributeValue first = new AttributeValue.StringValue(violation.values().get(0).value());
     String texts =
         sides.stream().limit(MAX_SIDES).map(this::textOf).collect(Collectors.joining("; "));
-    String call = violation.isAfterWrite() ? "write" : invariant.writes().isEmpty() ? "call" : "read";
+    String call =
+        violation.isAfterWrite() ? "write" : invariant.writes().isEmpty() ? "call" : "read";
     int more = sides.size() - MAX_SIDES;
     List<Subject> subjects = violation.findingKey().subjects();
     Map<String, Object> words =
