@@ -5,6 +5,7 @@ import io.meshspan.bench.agent.FootprintBench;
 import io.meshspan.bench.agent.HaltBench;
 import io.meshspan.bench.backend.BackendBench;
 import io.meshspan.bench.backend.DiskBench;
+import io.meshspan.bench.backend.InterfaceBench;
 import io.meshspan.bench.backend.ScaleBench;
 import io.meshspan.bench.backend.SizingBench;
 import io.meshspan.bench.backend.StartBench;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
       FootprintBench.class,
       HaltBench.class,
       HistoryBench.class,
+      InterfaceBench.class,
       KafkaBench.class,
       PetClinicBench.class,
       RequestBench.class,

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -83,13 +84,6 @@ public final class MeshspanCli {
 
   MeshspanCli() {}
 
-  /** Reading the options of all other commands would take a sixth of the backend's start. */
-  @Command(name = "meshspan", modelTransformer = HelpLayout.class, subcommands = UpCommand.class)
-  private static final class OnlyUp {}
-
-  @Command(name = "meshspan", modelTransformer = HelpLayout.class, subcommands = WatchCommand.class)
-  private static final class OnlyWatch {}
-
   /** Exit codes: 0 success, 1 failure, 2 invalid command line. */
   public static void main(String[] arguments) {
     System.exit(run(arguments));
@@ -100,12 +94,7 @@ public final class MeshspanCli {
     if (printsUtf8) {
       System.setProperty("meshspan.log.charset", UTF_8.name()); // for logback.xml
     }
-    CommandLine commands =
-        switch (arguments.length > 0 ? arguments[0] : "") {
-          case "up" -> new CommandLine(new OnlyUp());
-          case "watch" -> new CommandLine(new OnlyWatch());
-          default -> new CommandLine(new MeshspanCli());
-        };
+    CommandLine commands = commandsFor(List.of(arguments));
     if (printsUtf8) {
       commands.setOut(new PrintWriter(System.out, true, UTF_8));
       commands.setErr(new PrintWriter(System.err, true, UTF_8));
@@ -115,6 +104,30 @@ public final class MeshspanCli {
     commands.setUsageHelpAutoWidth(false);
     ProgramName.replaceIn(commands);
     return commands.execute(arguments);
+  }
+
+  /** Reading a command's options is slow, so those that the arguments do not name get none. */
+  private static CommandLine commandsFor(List<String> arguments) {
+    Command all = MeshspanCli.class.getAnnotation(Command.class);
+    CommandSpec root = describe(all);
+    root.usageMessage().synopsisSubcommandLabel(all.synopsisSubcommandLabel());
+    boolean hasArgumentFile = arguments.stream().anyMatch(it -> it.startsWith("@"));
+    for (Class<?> type : all.subcommands()) {
+      Command command = type.getAnnotation(Command.class);
+      boolean isNamed = hasArgumentFile || arguments.contains(command.name());
+      root.addSubcommand(command.name(), new CommandLine(isNamed ? type : describe(command)));
+    }
+    return new CommandLine(new HelpLayout().transform(root));
+  }
+
+  private static CommandSpec describe(Command command) {
+    CommandSpec spec = CommandSpec.create().name(command.name()).helpCommand(command.helpCommand());
+    spec.usageMessage()
+        .header(command.header())
+        .description(command.description())
+        .footer(command.footer())
+        .hidden(command.hidden());
+    return spec;
   }
 
   private static int reportInvalid(ParameterException e, String[] arguments) {

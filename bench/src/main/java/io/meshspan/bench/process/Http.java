@@ -37,10 +37,15 @@ public final class Http {
 
   public static HttpResponse<String> postProtobuf(String url, byte[] body)
       throws IOException, InterruptedException {
+    return post(url, "application/x-protobuf", body);
+  }
+
+  public static HttpResponse<String> post(String url, String type, byte[] body)
+      throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(url))
             .timeout(TIMEOUT)
-            .header("Content-Type", "application/x-protobuf")
+            .header("Content-Type", type)
             .POST(HttpRequest.BodyPublishers.ofByteArray(body))
             .build();
     return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());

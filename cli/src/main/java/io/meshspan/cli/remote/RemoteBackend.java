@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
 
 /** HTTP client of a running backend. */
 public final class RemoteBackend {
@@ -41,6 +42,10 @@ public final class RemoteBackend {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(10));
     tls.ifPresent(client::sslContext);
+    if (endpoint.getScheme().equals("http")) {
+      // The default context would read all of the JDK's certificates.
+      client.sslContext(new SSLContext(null, null, "none") {}).sslParameters(new SSLParameters());
+    }
     this.http = client.build();
   }
 
