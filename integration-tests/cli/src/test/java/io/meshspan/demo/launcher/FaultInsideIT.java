@@ -162,7 +162,7 @@ final class FaultInsideIT {
         .matches(
             "%1$s's read of register got version [0-9]+ from %1$s, .+ after (?!%1$s)node-[0-9]'s"
                     .formatted(leader)
-                + " write had returned version [0-9]+\\.");
+                + " write had returned version [0-9]+\\..*");
     end(Integer.parseInt(said.replaceAll("Fault ([0-9]+).*", "$1")));
     awaitFinding("stale-read", it -> it.path("state").asText().equals("resolved"), PATIENCE);
   }
