@@ -158,7 +158,7 @@ groups:
 view:
   - {title: Calls, figure: true, span: history.operation, value: count}
   - {title: "Latency, p95", figure: true, span: history.operation, value: duration, statistic: p95}
-  - {title: Unknown outcomes, figure: true, span: history.operation, value: count, where: {attribute: history.outcome, is: unknown}}
+  - {title: Failed or unknown, figure: true, span: history.operation, value: errors, statistic: mean}
   - {title: Calls, table: Servers, span: history.operation, value: count, by: &server [history.server.id, history.type]}
   - {title: "Latency, p95", table: Servers, span: history.operation, value: duration, statistic: p95, by: *server}
   - {title: Failed or unknown, table: Servers, span: history.operation, value: errors, statistic: mean, by: *server}
