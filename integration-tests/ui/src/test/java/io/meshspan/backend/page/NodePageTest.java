@@ -141,7 +141,7 @@ class NodePageTest {
     person.opens("/protocols");
 
     person.seesAtAddress("/protocols/dao");
-    person.sees("DAO 11 without data");
+    person.sees("DAO 12 without data");
     person.clicks("nav button");
     person.clicks("nav a[href='/protocols/raft']");
     person.sees("No raft spans");
