@@ -1,6 +1,5 @@
 package io.meshspan.testing;
 
-import io.meshspan.linearizability.SpanHistory;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The recorded spans, and how long to wait for further ones. Immutable.
@@ -34,19 +32,17 @@ record Recorded(
     boolean writesFiles) {
   private static final long INTERVAL_MILLIS = 5;
 
+  Recorded within(Duration time) {
+    return new Recorded(ended, operations, time, isNew, writesFiles);
+  }
+
   Recorded withOpenOperations() {
-    return operations.isEmpty()
-        ? this
-        : new Recorded(
-            () ->
-                Stream.concat(
-                        ended.get().stream().filter(it -> !it.getName().equals(SpanHistory.SPAN)),
-                        operations.get().snapshot().stream())
-                    .toList(),
-            operations,
-            limit,
-            isNew,
-            writesFiles);
+    return new Recorded(
+        () -> operations.map(it -> it.addTo(ended.get())).orElseGet(this::now),
+        operations,
+        limit,
+        isNew,
+        writesFiles);
   }
 
   /** The spans with this name that meet all conditions; at least one. */

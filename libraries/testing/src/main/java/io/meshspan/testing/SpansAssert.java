@@ -35,13 +35,7 @@ public final class SpansAssert extends FamilyAsserts {
    * Waits up to this time for each assertion to become true, for spans that end on other threads.
    */
   public SpansAssert within(Duration limit) {
-    return new SpansAssert(
-        new Recorded(
-            recorded.ended(),
-            recorded.operations(),
-            limit,
-            recorded.isNew(),
-            recorded.writesFiles()));
+    return new SpansAssert(recorded.within(limit));
   }
 
   /** Requires a span with this name. */

@@ -8,6 +8,7 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.DelegatingSpanData;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -18,8 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class StartedOperations implements SpanProcessor {
   private final Queue<ReadableSpan> spans = new ConcurrentLinkedQueue<>();
 
-  /** A call that has not returned ends with the last one. */
-  List<SpanData> snapshot() {
+  /** Adds the calls to the other ended spans. One that has not returned ends with the last one. */
+  List<SpanData> addTo(Collection<SpanData> ended) {
     List<SpanData> all = new ArrayList<>();
     spans.forEach(it -> all.add(it.toSpanData()));
     long last =
@@ -37,6 +38,7 @@ final class StartedOperations implements SpanProcessor {
                     return last;
                   }
                 });
+    ended.stream().filter(it -> !it.getName().equals(SpanHistory.SPAN)).forEach(all::add);
     return all;
   }
 

@@ -11,6 +11,7 @@ import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.incident.IncidentDescriber;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.summary.SummaryJson;
+import io.meshspan.diagram.Diagram;
 import io.meshspan.diagram.DiagramFormat;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
@@ -108,6 +109,7 @@ public final class RecordedReports implements AutoCloseable {
       int rows,
       DiagramFormat format)
       throws IOException {
+    boolean isOfCalls = family.equals(Optional.of("history")) && group.or(() -> filter).isEmpty();
     return report(
         scope,
         (reports, range, mesh) -> {
@@ -116,17 +118,7 @@ public final class RecordedReports implements AutoCloseable {
               scope
                   .incident()
                   .map(id -> diagrams.ofIncident(id, rows))
-                  .or(
-                      () ->
-                          family.equals(Optional.of("history"))
-                                  && group.isEmpty()
-                                  && filter.isEmpty()
-                              ? violationIn(range, mesh)
-                                  .map(
-                                      it ->
-                                          diagrams.ofCalls(
-                                              it.verdict().toString(), it.mesh(), it.spans(), rows))
-                              : Optional.empty())
+                  .or(() -> isOfCalls ? violationIn(range, mesh, diagrams, rows) : Optional.empty())
                   .orElseGet(
                       () ->
                           diagrams.ofRange(
@@ -143,13 +135,15 @@ public final class RecordedReports implements AutoCloseable {
         });
   }
 
-  private Optional<RecordedHistory.Result> violationIn(TimeRange range, Optional<MeshId> mesh) {
+  private Optional<Diagram> violationIn(
+      TimeRange range, Optional<MeshId> mesh, Diagrams diagrams, int rows) {
     return history
         .check(ClockOffsets.of(List.of()))
         .filter(it -> mesh.orElse(it.mesh()).equals(it.mesh()))
         .filter(it -> it.spans().stream().anyMatch(span -> range.contains(span.startEpochNanos())))
         .filter(it -> it.spans().size() > 1)
-        .findFirst();
+        .findFirst()
+        .map(it -> diagrams.ofCalls(it.verdict().toString(), it.mesh(), it.spans(), rows));
   }
 
   private String report(Scope scope, Report report) throws IOException {

@@ -41,7 +41,6 @@ final class CallOrder {
     final ReportedValue value;
     final BigDecimal version;
     final long start;
-    final boolean isWrite;
     private final String host;
     private final long earlierDelay;
 
@@ -50,11 +49,10 @@ final class CallOrder {
     private long endedBy;
 
     /** Takes the calls of a process in the order of their arrival. */
-    Call(ReportedValue value, BigDecimal version, long start, boolean isWrite, SpanReport report) {
+    Call(ReportedValue value, BigDecimal version, long start, SpanReport report) {
       this.value = value;
       this.version = version;
       this.start = start;
-      this.isWrite = isWrite;
       host = report.span().resource().text("host.name").orElse("");
       ComparedProcess sender = value.sender();
       earlierDelay = sender.earlierClockOffset;

@@ -17,7 +17,6 @@ interface Comparison {
    * @param values of all sides; for a value that has decreased, the earlier and the later one
    * @param example gives the attributes in the finding's sentence
    * @param isRepeated whether each side has as many spans as the rule's {@code reports}
-   * @param isAfterWrite whether the earlier value is that of a write
    */
   record Violation(
       FindingKey findingKey,
@@ -26,8 +25,7 @@ interface Comparison {
       SpanReport example,
       long since,
       long until,
-      boolean isRepeated,
-      boolean isAfterWrite) {}
+      boolean isRepeated) {}
 
   void add(Key key, ReportedValue value, SpanReport report);
 

@@ -190,8 +190,7 @@ final class ConvergingValues implements Comparison {
             List<ReportedValue> values = all.stream().map(each -> each.last).toList();
             long until = values.stream().mapToLong(ReportedValue::end).max().orElseThrow();
             found.add(
-                new Violation(
-                    group.findingKey, group, values, senders.latest, start, until, true, false));
+                new Violation(group.findingKey, group, values, senders.latest, start, until, true));
           }
         });
     return !clusters.isEmpty();

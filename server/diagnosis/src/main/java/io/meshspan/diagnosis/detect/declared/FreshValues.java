@@ -4,7 +4,6 @@ import static io.meshspan.diagnosis.support.Times.MILLI;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 
 import io.meshspan.diagnosis.detect.declared.CallOrder.Call;
-import io.meshspan.diagnosis.finding.Invariant;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Times;
 import java.math.BigDecimal;
@@ -20,7 +19,6 @@ final class FreshValues implements Comparison {
   /** Of each key. Recent calls are kept densely, and older ones sparsely. */
   private static final int MAX_CALLS = 24;
 
-  private final Invariant invariant;
   private final CallOrder order;
   private final BoundedMap<Key, List<Call>> byKey;
 
@@ -57,13 +55,11 @@ final class FreshValues implements Comparison {
           later.report(),
           call.start - gap(),
           call.start,
-          true,
-          earlier.isWrite);
+          true);
     }
   }
 
-  FreshValues(Invariant invariant, int maxKeys, Runnable onDropped) {
-    this.invariant = invariant;
+  FreshValues(int maxKeys, Runnable onDropped) {
     this.order = new CallOrder(maxKeys);
     this.byKey = new BoundedMap<>(maxKeys, all -> all.get(all.size() - 1).value.at(), onDropped);
   }
@@ -78,8 +74,7 @@ final class FreshValues implements Comparison {
     }
     long start = Times.bounded(report.span().startEpochNanos());
     if (start <= value.end()) {
-      boolean isWrite = invariant.writes().stream().anyMatch(it -> it.test(report::get));
-      arrivals.add(new Arrival(key, new Call(value, version, start, isWrite, report), report));
+      arrivals.add(new Arrival(key, new Call(value, version, start, report), report));
     }
   }
 
@@ -109,12 +104,12 @@ final class FreshValues implements Comparison {
     boolean isNews = true;
     for (Call other : earlier) {
       int change = call.version.compareTo(other.version);
-      if ((change < 0 || (change == 0 && call.isWrite && other.isWrite))
-          && (missed == null || (other.isWrite && !missed.isWrite))
+      if ((change < 0 || (change == 0 && call.value.isWrite() && other.value.isWrite()))
+          && (missed == null || (other.value.isWrite() && !missed.value.isWrite()))
           && order.precedes(other, call)
           && group.isContinuous(other.value, call.value)) {
         missed = other;
-      } else if (change >= 0 && other.isWrite && (change > 0 || !call.isWrite)) {
+      } else if (change >= 0 && other.value.isWrite() && (change > 0 || !call.value.isWrite())) {
         order.onSeen(other, call);
         Suspect suspect = suspects.get(List.of(other.value.sender(), call.value.sender()));
         if (suspect != null) {

@@ -90,7 +90,7 @@ public final class InvariantRule implements SpanRule {
                   kind.same(), !invariant.members().isEmpty(), reporter, memory.keys(), onDropped);
           case NEVER_DECREASES ->
               new RisingValues(kind.name(), invariant, memory.keys(), onDropped);
-          case NEVER_STALE -> new FreshValues(invariant, memory.keys(), onDropped);
+          case NEVER_STALE -> new FreshValues(memory.keys(), onDropped);
         };
   }
 
@@ -153,8 +153,9 @@ public final class InvariantRule implements SpanRule {
       comparison.addNone(new Comparison.Key(group, per, group.run), sender, end);
       return;
     }
+    boolean isWrite = invariant.writes().stream().anyMatch(it -> it.test(report::get));
     ReportedValue reported =
-        new ReportedValue(value, sender, end, now, SpanRef.of(span, node.name()));
+        new ReportedValue(value, sender, end, now, SpanRef.of(span, node.name()), isWrite);
     if (!hasRuns() || group.addRising(indexOf(report), span.startEpochNanos(), reported)) {
       comparison.add(new Comparison.Key(group, per, group.run), reported, report);
     }

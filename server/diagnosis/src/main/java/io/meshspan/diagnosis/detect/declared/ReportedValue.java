@@ -8,8 +8,10 @@ import io.meshspan.diagnosis.topology.node.Node;
  *
  * @param end the span's end, by its sender's clock
  * @param at when it arrived, by the backend's clock
+ * @param isWrite whether the span has created the value
  */
-record ReportedValue(String value, ComparedProcess sender, long end, long at, SpanRef span) {
+record ReportedValue(
+    String value, ComparedProcess sender, long end, long at, SpanRef span, boolean isWrite) {
   Node node() {
     return sender.run.node();
   }

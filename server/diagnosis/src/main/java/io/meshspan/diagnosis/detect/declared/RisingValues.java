@@ -64,8 +64,7 @@ final class RisingValues implements Comparison {
         List<ReportedValue> both = List.of(earlier, value);
         pending.putIfAbsent(
             value.node(),
-            new Violation(
-                finding, key.group(), both, report, value.end(), value.end(), true, false));
+            new Violation(finding, key.group(), both, report, value.end(), value.end(), true));
       }
     }
     peak.value = value;

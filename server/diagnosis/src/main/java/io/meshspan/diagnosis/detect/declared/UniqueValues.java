@@ -160,8 +160,7 @@ final class UniqueValues implements Comparison {
             conflict.example(),
             conflict.since(),
             Math.max(conflict.since(), conflict.example().span().endEpochNanos()),
-            sides.stream().filter(each -> each.spans >= needed).count() > 1,
-            false));
+            sides.stream().filter(each -> each.spans >= needed).count() > 1));
   }
 
   private boolean contradict(ComparedGroup group, Side one, Side other) {

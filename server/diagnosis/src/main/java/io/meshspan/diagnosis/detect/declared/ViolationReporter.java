@@ -147,11 +147,11 @@ record ViolationReporter(
   }
 
   private Statement statementOf(Violation violation, List<List<ReportedValue>> sides) {
-    AttributeValue first = new AttributeValue.StringValue(violation.values().get(0).value());
+    ReportedValue earlier = violation.values().get(0);
+    AttributeValue first = new AttributeValue.StringValue(earlier.value());
     String texts =
         sides.stream().limit(MAX_SIDES).map(this::textOf).collect(Collectors.joining("; "));
-    String call =
-        violation.isAfterWrite() ? "write" : invariant.writes().isEmpty() ? "call" : "read";
+    String call = earlier.isWrite() ? "write" : invariant.writes().isEmpty() ? "call" : "read";
     int more = sides.size() - MAX_SIDES;
     List<Subject> subjects = violation.findingKey().subjects();
     Map<String, Object> words =
@@ -163,7 +163,7 @@ record ViolationReporter(
             Map.entry("lasted", Duration.ofNanos(violation.until() - violation.since())),
             Map.entry("first", first),
             Map.entry("peak", first),
-            Map.entry("earlier", violation.values().get(0).node().name() + "'s " + call),
+            Map.entry("earlier", earlier.node().name() + "'s " + call),
             Map.entry("sides", more > 0 ? texts + "; and " + more + " more" : texts));
     return new DeclaredSentence(kind, violation.example(), words).statement();
   }
