@@ -73,6 +73,7 @@ final class SegmentFiles {
         List<TraceId> traces = memTable.oldestFirst(ofRecords);
         Content content =
             writer -> {
+              writer.useSmallBlocks(); // searches mostly find recent traces
               for (TraceId id : traces) {
                 List<Span> all = memTable.spansOf(id);
                 writer.add(

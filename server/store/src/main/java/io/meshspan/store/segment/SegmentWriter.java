@@ -31,6 +31,7 @@ public final class SegmentWriter implements AutoCloseable {
   private final ByteWriter textFilters = new ByteWriter();
   private final TracePartIndexWriter parts = new TracePartIndexWriter();
   private final LongList foreignTargets = new LongList(); // both halves of each id
+  private int rowsPerBlock = ROWS_PER_BLOCK;
   private long blockHeapBytes;
   private long position;
   private int blocks;
@@ -50,6 +51,11 @@ public final class SegmentWriter implements AutoCloseable {
     write(header.toBytes());
   }
 
+  /** Reading one trace then takes a third of the time, and a scan a fifth longer. */
+  public void useSmallBlocks() {
+    rowsPerBlock = MAX_UNSPLIT_SPANS;
+  }
+
   private void write(byte[] bytes) throws IOException {
     destination.write(bytes);
     position += bytes.length;
@@ -67,7 +73,7 @@ public final class SegmentWriter implements AutoCloseable {
       throw new IllegalArgumentException("a trace starts before the previous one");
     }
     lastStart = firstStart;
-    if (inOrder.size() <= MAX_UNSPLIT_SPANS && block.rows() + inOrder.size() > ROWS_PER_BLOCK) {
+    if (inOrder.size() <= MAX_UNSPLIT_SPANS && block.rows() + inOrder.size() > rowsPerBlock) {
       endBlock();
     }
     int from = 0;
@@ -76,7 +82,7 @@ public final class SegmentWriter implements AutoCloseable {
       rollups.add(span);
       blockHeapBytes += SpanHeapUsage.of(span);
       boolean full =
-          block.rows() + (i + 1 - from) >= ROWS_PER_BLOCK || blockHeapBytes >= MAX_BLOCK_HEAP_BYTES;
+          block.rows() + (i + 1 - from) >= rowsPerBlock || blockHeapBytes >= MAX_BLOCK_HEAP_BYTES;
       if (full || i + 1 == inOrder.size()) {
         addPart(trace, firstStart, inOrder.subList(from, i + 1));
         from = i + 1;

@@ -31,11 +31,11 @@
  *
  * <h2>Blocks</h2>
  *
- * A block has a row for each span: 2,048, or fewer if they are large. The rows of a trace are
- * adjacent, sorted by start, id, kind and service. Traces are sorted by their first start, then by
- * descending id, also from block to block. A trace that does not fit continues in the next block,
- * as a separate part with the same first start. To avoid that, the writer ends a block early before
- * a trace of up to 512 spans; readers must not rely on it.
+ * A block has a row for each span: 2,048, or fewer if they are large or not yet merged. The rows of
+ * a trace are adjacent, sorted by start, id, kind and service. Traces are sorted by their first
+ * start, then by descending id, also from block to block. A trace that does not fit continues in
+ * the next block, as a separate part with the same first start. To avoid that, the writer ends a
+ * block early before a trace of up to 512 spans; readers must not rely on it.
  *
  * <pre>
  * block := rows:varint traces:varint sections:varint (id:varint values:varint length:varint)* then each section's bytes

@@ -86,9 +86,9 @@ final class ManySegmentsTest {
   @Test
   @Tag("rounds")
   void aggregatesSpansWithFewDistinctValues() throws IOException {
-    // One task reads 32 blocks of 2,048 spans.
+    // One task reads 32 blocks of 512 spans.
     int tasks = Boolean.getBoolean("test.soak") ? 3 : 2;
-    int spans = (tasks - 1) * 65_536 + 4_000;
+    int spans = (tasks - 1) * 16_384 + 4_000;
     try (DiskStore store = storeOf(List.of(withTerms(spans, 3)))) {
       SameAnswers.assertSameSums(
           store, model, TraceFilter.of(new TimeRange(3 * SECOND + 5, (spans / 100 - 10) * SECOND)));
