@@ -29,8 +29,10 @@ import io.meshspan.demo.launcher.IdentityCommand;
 import io.meshspan.demo.launcher.NodeCommand;
 import io.meshspan.demo.load.LoadCommand;
 import io.meshspan.log.text.AsciiLocale;
+import java.io.File;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -94,6 +96,8 @@ public final class MeshspanCli {
     if (printsUtf8) {
       System.setProperty("meshspan.log.charset", UTF_8.name()); // for logback.xml
     }
+    // Otherwise picocli loads these classes, and looks up their methods for each command.
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
     CommandLine commands = commandsFor(List.of(arguments));
     if (printsUtf8) {
       commands.setOut(new PrintWriter(System.out, true, UTF_8));
@@ -103,7 +107,18 @@ public final class MeshspanCli {
     commands.setExecutionExceptionHandler(MeshspanCli::reportFailure);
     commands.setUsageHelpAutoWidth(false);
     ProgramName.replaceIn(commands);
+    commands.setExecutionStrategy(MeshspanCli::execute);
     return commands.execute(arguments);
+  }
+
+  /**
+   * The launcher archives the classes of a command only if it has not failed before loading them.
+   */
+  private static int execute(CommandLine.ParseResult parsed) {
+    int exitCode = new CommandLine.RunLast().execute(parsed);
+    String folder = System.getProperty("meshspan.class-data");
+    var unused = folder != null && new File(folder, "complete").mkdir();
+    return exitCode;
   }
 
   /** Reading a command's options is slow, so those that the arguments do not name get none. */
@@ -112,7 +127,13 @@ public final class MeshspanCli {
     CommandSpec root = describe(all);
     root.usageMessage().synopsisSubcommandLabel(all.synopsisSubcommandLabel());
     boolean hasArgumentFile = arguments.stream().anyMatch(it -> it.startsWith("@"));
-    for (Class<?> type : all.subcommands()) {
+    List<Class<?>> types = List.of(all.subcommands());
+    Optional<Class<?>> first =
+        types.stream()
+            .filter(it -> it != CommandLine.HelpCommand.class)
+            .filter(it -> arguments.indexOf(it.getAnnotation(Command.class).name()) == 0)
+            .findFirst();
+    for (Class<?> type : first.isPresent() ? List.of(first.get()) : types) {
       Command command = type.getAnnotation(Command.class);
       boolean isNamed = hasArgumentFile || arguments.contains(command.name());
       root.addSubcommand(command.name(), new CommandLine(isNamed ? type : describe(command)));

@@ -4,11 +4,9 @@ import static io.meshspan.cli.input.SpanInputs.count;
 
 import io.meshspan.backend.family.LintReport;
 import io.meshspan.backend.family.RecordingLint;
-import io.meshspan.backend.file.FileReport;
-import io.meshspan.backend.file.SpanFileSet;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
-import io.meshspan.cli.input.SpanInputs;
+import io.meshspan.cli.input.BackgroundRead;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,8 +26,8 @@ import picocli.CommandLine.Spec;
     description =
         "Lists for each sender: missing attributes, wrong types and span kinds, unknown names and"
             + " values, and clocks that are off. Then checks the families' invariants, and whether"
-            + " client calls are linearizable. Exits with 1 if there is a problem, or if no span is of a known family. The web UI shows the"
-            + " senders' problems for received spans, under Ingest.",
+            + " client calls are linearizable. Exits with 1 if there is a problem, or if no span is"
+            + " of a known family. The web UI shows the senders' problems for received spans, under Ingest.",
     footer = {"  meshspan lint spans.jsonl", "  meshspan lint --families families spans.jsonl"})
 public final class LintCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -52,17 +50,22 @@ public final class LintCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SpanInputs inputs =
-        new SpanInputs(
-            notice -> spec.commandLine().getErr().printf("meshspan: %s%n", notice).flush());
     LintReport report;
-    try {
-      report = check(inputs);
+    List<String> notes;
+    boolean isComplete;
+    try (BackgroundRead read = new BackgroundRead(files, spec.commandLine())) {
+      RecordingLint lint = new RecordingLint(families.read(), allowsUndeclared, Instant.now());
+      isComplete = read.into(it -> lint.add(it));
+      report = lint.finish();
+      notes = lint.notes().map(Printable::line).toList();
     } catch (OutOfMemoryError e) {
       throw new UserErrorException(
           "the spans do not fit the heap: check fewer files, or set JAVA_TOOL_OPTIONS=-Xmx4g");
     }
     PrintWriter out = spec.commandLine().getOut();
+    print(report.problems(), out);
+    notes.forEach(out::println);
+    out.flush();
     if (report.spansChecked() == 0) {
       throw new UserErrorException(
           report.otherSpans() == 0
@@ -78,20 +81,7 @@ public final class LintCommand implements Callable<Integer> {
             ? ""
             : " Of " + count(report.otherSpans(), "other span") + ", only the times were checked.");
     out.flush();
-    return report.problems().isEmpty() && inputs.isComplete() ? 0 : 1;
-  }
-
-  private LintReport check(SpanInputs inputs) {
-    RecordingLint lint = new RecordingLint(families.read(), allowsUndeclared, Instant.now());
-    FileReport ofFiles = new FileReport();
-    inputs.read(files, SpanFileSet.forLint(lint, ofFiles));
-    inputs.print(ofFiles);
-    LintReport report = lint.finish();
-    PrintWriter out = spec.commandLine().getOut();
-    print(report.problems(), out);
-    lint.notes().map(Printable::line).forEach(out::println);
-    out.flush();
-    return report;
+    return report.problems().isEmpty() && isComplete ? 0 : 1;
   }
 
   private static void print(List<LintReport.Problem> problems, PrintWriter out) {

@@ -2,13 +2,11 @@ package io.meshspan.cli.findings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.meshspan.backend.family.Families;
-import io.meshspan.backend.file.FileReport;
-import io.meshspan.backend.file.SpanFileSet;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.family.FamiliesOption;
 import io.meshspan.cli.findings.FindingText.Detail;
-import io.meshspan.cli.input.SpanInputs;
+import io.meshspan.cli.input.BackgroundRead;
 import io.meshspan.cli.remote.QueryOptions;
 import io.meshspan.diagnosis.Replay;
 import io.meshspan.diagnosis.finding.Finding;
@@ -179,11 +177,11 @@ public final class FindingsCommand implements Callable<Integer> {
   }
 
   private JsonNode ofFiles() {
-    Families known = families.read();
-    DiagnosisSettings chosen = settings.read(known.kinds()).current();
-    try {
+    try (BackgroundRead read = new BackgroundRead(files, spec.commandLine())) {
+      Families known = families.read();
+      DiagnosisSettings chosen = settings.read(known.kinds()).current();
       Replay replay = new Replay(chosen);
-      read(replay, known);
+      isComplete = read.into(it -> replay.add(known.withOutcomeStatus(it)));
       if (replay.size() == 0) {
         throw new UserErrorException(
             "there are no spans to diagnose; "
@@ -200,14 +198,6 @@ public final class FindingsCommand implements Callable<Integer> {
       throw new UserErrorException(
           "the spans do not fit the heap: export a shorter time, or set JAVA_TOOL_OPTIONS=-Xmx4g");
     }
-  }
-
-  private void read(Replay replay, Families known) {
-    SpanInputs inputs = new SpanInputs(this::warn);
-    FileReport report = new FileReport();
-    inputs.read(files, SpanFileSet.forReplay(replay, known, report));
-    inputs.print(report);
-    isComplete = inputs.isComplete();
   }
 
   private void warn(String message) {

@@ -1,13 +1,11 @@
 package io.meshspan.cli.findings;
 
 import io.meshspan.backend.family.Families;
-import io.meshspan.backend.file.FileReport;
-import io.meshspan.backend.file.SpanFileSet;
 import io.meshspan.backend.recorded.RecordedReports;
 import io.meshspan.cli.common.Printable;
 import io.meshspan.cli.common.UserErrorException;
 import io.meshspan.cli.family.FamiliesOption;
-import io.meshspan.cli.input.SpanInputs;
+import io.meshspan.cli.input.BackgroundRead;
 import io.meshspan.cli.remote.QueryOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,18 +125,15 @@ final class ReportSource {
   }
 
   private String readFiles(OfFiles builder) throws IOException {
-    Families known = families.read();
-    try (RecordedReports recorded =
-        new RecordedReports(known.registry(), settings.read(known.kinds()).current())) {
-      SpanInputs inputs =
-          new SpanInputs(it -> spec.commandLine().getErr().println("meshspan: " + it));
-      FileReport report = new FileReport();
-      inputs.read(files, SpanFileSet.of(it -> recorded.add(known.withOutcomeStatus(it)), report));
-      inputs.print(report);
-      isComplete = inputs.isComplete();
-      return builder.report(
-          recorded,
-          new RecordedReports.Scope(incident(), nanos(since), nanos(until), cluster.name()));
+    try (BackgroundRead read = new BackgroundRead(files, spec.commandLine())) {
+      Families known = families.read();
+      try (RecordedReports recorded =
+          new RecordedReports(known.registry(), settings.read(known.kinds()).current())) {
+        isComplete = read.into(it -> recorded.add(known.withOutcomeStatus(it)));
+        return builder.report(
+            recorded,
+            new RecordedReports.Scope(incident(), nanos(since), nanos(until), cluster.name()));
+      }
     } catch (NoSuchElementException e) {
       throw new UserErrorException(Printable.line(e.getMessage()), e);
     } catch (OutOfMemoryError e) {

@@ -38,12 +38,7 @@ public final class SpanInputs {
     this.notices = notice -> notices.accept(Printable.line(notice));
   }
 
-  /**
-   * Reads all paths, also after a damaged file.
-   *
-   * @throws UserErrorException before reading anything, if a path does not exist
-   */
-  public void read(List<Path> paths, SpanFileSet into) {
+  static void requireReadable(List<Path> paths) {
     for (Path path : paths) {
       if (!path.equals(STANDARD_INPUT) && (path.toString().isEmpty() || !Files.isReadable(path))) {
         throw new UserErrorException(
@@ -53,6 +48,15 @@ public final class SpanInputs {
                     + ": specify a readable file or folder, or - for standard input"));
       }
     }
+  }
+
+  /**
+   * Reads all paths, also after a damaged file.
+   *
+   * @throws UserErrorException before reading anything, if a path does not exist
+   */
+  public void read(List<Path> paths, SpanFileSet into) {
+    requireReadable(paths);
     for (Path path : paths) {
       if (!path.equals(STANDARD_INPUT) && Files.isDirectory(path)) {
         readFolder(path, into);

@@ -30,6 +30,17 @@ public final class RemoteBackend {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int MAX_REASON_BYTES = 400;
 
+  static {
+    // A JVM that exits waits 300 ms for a thread in native code, and Java 17 cannot close a client.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () ->
+                    Thread.getAllStackTraces().keySet().stream()
+                        .filter(it -> it.getName().endsWith("-SelectorManager"))
+                        .forEach(Thread::interrupt)));
+  }
+
   private final URI endpoint;
   private final Supplier<Optional<String>> currentToken;
   private final HttpClient http;

@@ -46,7 +46,6 @@ public final class UpCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     BackendConfig config = options.config();
     HeapTrimmer.enable();
-    ClassArchive.writeIfRequested();
     Backend backend = options.storage().start(config);
     Runtime.getRuntime().addShutdownHook(new Thread(backend::close, "meshspan-stop"));
     new StartupMessage(out, config.access()).print(backend);

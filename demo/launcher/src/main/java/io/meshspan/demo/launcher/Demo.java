@@ -3,6 +3,7 @@ package io.meshspan.demo.launcher;
 import io.meshspan.backend.Backend;
 import io.meshspan.backend.BackendConfig;
 import io.meshspan.cli.common.ProgramName;
+import io.meshspan.cli.common.StatusLine;
 import io.meshspan.cli.common.UserErrorException;
 import java.io.PrintWriter;
 import java.time.Duration;

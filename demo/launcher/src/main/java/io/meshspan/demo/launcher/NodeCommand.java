@@ -1,5 +1,6 @@
 package io.meshspan.demo.launcher;
 
+import io.meshspan.cli.common.StatusLine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

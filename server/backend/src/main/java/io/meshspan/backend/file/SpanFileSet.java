@@ -1,13 +1,11 @@
 package io.meshspan.backend.file;
 
-import io.meshspan.backend.family.Families;
-import io.meshspan.backend.family.RecordingLint;
-import io.meshspan.diagnosis.Replay;
 import io.meshspan.store.model.FragmentMerger;
 import io.meshspan.store.model.Span;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -21,11 +19,17 @@ public final class SpanFileSet {
   private final SpanFileReader reader;
   private final TraceBuffer buffer;
   private final Consumer<LocatedSpan> onSpan;
+  private final AtomicLong count = new AtomicLong();
+
+  /** Takes whole spans. */
+  public interface Target {
+    void add(Span span);
+  }
 
   private SpanFileSet(SpanFileReader reader, TraceBuffer buffer, Consumer<LocatedSpan> onSpan) {
     this.reader = reader;
     this.buffer = buffer;
-    this.onSpan = onSpan;
+    this.onSpan = onSpan.andThen(any -> count.incrementAndGet());
   }
 
   /**
@@ -50,29 +54,20 @@ public final class SpanFileSet {
   }
 
   /**
-   * Adds the spans to a diagnosis. Like a backend, it leaves out those without a start or an end.
+   * Passes each span on, once all its pieces are joined. Like a backend, it leaves out those
+   * without a start or an end.
    *
    * @param report as for {@link #forImport}
    */
-  public static SpanFileSet forReplay(Replay replay, Families families, FileReport report) {
-    return of(span -> replay.add(families.withOutcomeStatus(span)), report);
-  }
-
-  /** Checks the same spans against the registry. */
-  public static SpanFileSet forLint(RecordingLint lint, FileReport report) {
-    return of(lint::add, report);
-  }
-
-  /** Passes each span on, once all its pieces are joined. */
-  public static SpanFileSet of(Consumer<Span> spans, FileReport report) {
+  public static SpanFileSet of(Target spans, FileReport report) {
     TraceBuffer buffer = new TraceBuffer(MAX_BUFFERED_BYTES, trace -> add(trace, spans), report);
     return new SpanFileSet(SpanFileReader.forExport(), buffer, buffer::add);
   }
 
-  private static void add(List<LocatedSpan> trace, Consumer<Span> spans) {
+  private static void add(List<LocatedSpan> trace, Target spans) {
     CalleeIds.separate(
             trace.stream().map(LocatedSpan::span).filter(FragmentMerger::isComplete).toList())
-        .forEach(spans);
+        .forEach(spans::add);
   }
 
   /**
@@ -87,6 +82,11 @@ public final class SpanFileSet {
         each -> onSpan.accept(new LocatedSpan(each.span(), () -> name + ", " + each.place().get())),
         report);
     return report;
+  }
+
+  /** The spans that were read so far. Any thread may call this. */
+  public long count() {
+    return count.get();
   }
 
   /** Emits the buffered spans. Call it after the last file. */

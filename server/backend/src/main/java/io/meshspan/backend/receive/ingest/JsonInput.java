@@ -80,7 +80,12 @@ public final class JsonInput {
 
   /** Reads a file in any encoding of {@link TextFile}, and closes it. */
   public static void readFile(InputStream file, Handler handler) throws IOException {
-    TextFile.stream(file, text -> read(text, "the file", handler));
+    JsonFactory json =
+        JSON.rebuild()
+            .enable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES) // in a table of its own
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
+    TextFile.stream(file, text -> read(json.createParser(text), "the file", handler));
   }
 
   /** Reads the decompressed body of a request. */
@@ -98,15 +103,15 @@ public final class JsonInput {
     try {
       // As in protobuf, a value that a client cut within a character must not cost the batch.
       Reader text = TextFile.decode(new ByteArrayInputStream(body), CodingErrorAction.REPLACE);
-      read(text, "the body", handler);
+      read(JSON.createParser(text), "the body", handler);
     } catch (IOException e) {
       throw RejectedMessageException.malformed(
           "the body is not JSON with " + items + ": " + e.getMessage().replace("the file", "it"));
     }
   }
 
-  private static void read(Reader text, String source, Handler handler) throws IOException {
-    try (JsonParser parser = JSON.createParser(text)) {
+  private static void read(JsonParser parser, String source, Handler handler) throws IOException {
+    try (parser) {
       try {
         if (parser.nextToken() == null) {
           throw new MalformedJsonException(

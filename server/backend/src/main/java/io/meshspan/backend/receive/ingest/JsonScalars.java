@@ -49,7 +49,9 @@ public final class JsonScalars {
 
   private static Optional<BigInteger> integer(JsonNode value) {
     String text = value.asText().strip();
-    if (!NUMBER.matcher(text).matches()) {
+    if (isDigits(text)) {
+      return Optional.of(new BigInteger(text));
+    } else if (!NUMBER.matcher(text).matches()) {
       return Optional.empty();
     }
     BigDecimal number = new BigDecimal(text);
@@ -63,6 +65,15 @@ public final class JsonScalars {
     }
     return Optional.of(number.toBigInteger())
         .filter(integer -> new BigDecimal(integer).compareTo(number) == 0);
+  }
+
+  /** The usual form, which needs no regular expression. */
+  private static boolean isDigits(String text) {
+    boolean isDigits = !text.isEmpty() && text.length() <= MAX_INTEGER_DIGITS;
+    for (int i = 0; isDigits && i < text.length(); i++) {
+      isDigits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+    }
+    return isDigits;
   }
 
   /** A number, NaN or an infinity; the latter also as Go writes it. */

@@ -1,9 +1,9 @@
-package io.meshspan.demo.launcher;
+package io.meshspan.cli.common;
 
 import java.io.PrintWriter;
 
 /** A status line that is updated in place on a terminal, and printed now and then elsewhere. */
-final class StatusLine {
+public final class StatusLine {
   private static final int UPDATES_PER_LINE = 5;
 
   private final PrintWriter out;
@@ -22,11 +22,11 @@ final class StatusLine {
    * with the property {@code jdk.console}.
    */
   @SuppressWarnings("SystemConsoleNull")
-  static StatusLine to(PrintWriter out) {
+  public static StatusLine to(PrintWriter out) {
     return new StatusLine(out, Boolean.getBoolean("meshspan.terminal") && System.console() != null);
   }
 
-  void update(String status) {
+  public void update(String status) {
     if (isTerminal) {
       out.print(overwrite(status));
       out.flush();
@@ -37,8 +37,21 @@ final class StatusLine {
     }
   }
 
+  public boolean isTerminal() {
+    return isTerminal;
+  }
+
+  /** Removes the status from a terminal. */
+  public void clear() {
+    if (width > 0) {
+      out.print(overwrite("") + "\r");
+      out.flush();
+      width = 0;
+    }
+  }
+
   /** Prints a line that stays above the status. */
-  void printMessage(String line) {
+  public void printMessage(String line) {
     out.println(isTerminal ? overwrite(line) : line);
     out.flush();
     width = 0;
