@@ -59,7 +59,7 @@ public final class DiagnosisClient {
     StringJoiner path = new StringJoiner("&", API + route + "?", "");
     parameters.forEach(
         (name, value) -> value.ifPresent(it -> path.add(name + "=" + encode(it.toString()))));
-    HttpResponse<InputStream> response = backend.get(path.toString());
+    HttpResponse<InputStream> response = backend.download(path.toString());
     try (InputStream body = response.body()) {
       String text = new String(body.readAllBytes(), UTF_8);
       // Any server has a page, and a 404.

@@ -1,6 +1,6 @@
 package io.meshspan.backend;
 
-import io.meshspan.query.DiskStatistics;
+import io.meshspan.query.statistics.DiskStatistics;
 import io.meshspan.store.disk.DiskStore;
 import java.io.IOException;
 import java.util.Optional;

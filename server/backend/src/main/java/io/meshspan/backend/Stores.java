@@ -2,7 +2,7 @@ package io.meshspan.backend;
 
 import io.meshspan.backend.metrics.StoreLimitMetrics;
 import io.meshspan.backend.task.Scheduler;
-import io.meshspan.query.ClickHouseStatistics;
+import io.meshspan.query.statistics.ClickHouseStatistics;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.clickhouse.ClickHouseOptions;
 import io.meshspan.store.clickhouse.ClickHouseStore;

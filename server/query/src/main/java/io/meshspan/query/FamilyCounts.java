@@ -1,6 +1,8 @@
 package io.meshspan.query;
 
 import io.meshspan.model.requests.StatusCodes;
+import io.meshspan.query.limits.Deadline;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.NameCount;
 import io.meshspan.store.SpanCursor;
@@ -68,7 +70,7 @@ public record FamilyCounts(List<Family> families, boolean isPartial) {
                 .collect(Collectors.toSet()));
     List<SpanPredicate> signs = new ArrayList<>(List.of(SpanPredicate.hasErrorCode()));
     familyKeys.forEach(key -> signs.add(new OnAttribute(Set.of(Place.SPAN), key, any -> true)));
-    Deadline deadline = new Deadline(queries.scanTime());
+    Deadline deadline = queries.deadline(1);
     queries.sum(
         new SpanProjection(
             range,

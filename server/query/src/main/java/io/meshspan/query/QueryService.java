@@ -1,10 +1,23 @@
 package io.meshspan.query;
 
 import io.meshspan.model.requests.OperationNames;
+import io.meshspan.query.limits.Completeness;
+import io.meshspan.query.limits.Deadline;
+import io.meshspan.query.limits.MemoryLimitException;
+import io.meshspan.query.limits.MemoryLimiter;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.QueryContext;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.query.names.ConventionRegistry;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.query.names.RenamedAttributes;
+import io.meshspan.query.names.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.nodes.ResourcePredicates;
+import io.meshspan.query.search.SpanFilter;
+import io.meshspan.query.search.TraceLimit;
+import io.meshspan.query.search.TraceReader;
+import io.meshspan.query.search.TraceSearch;
 import io.meshspan.query.traceql.plan.SpanAccess;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.IncomingLink;
@@ -212,6 +225,12 @@ public final class QueryService implements SpanAccess {
     return scanTime;
   }
 
+  /** Starts the time limit of one of so many parts of a scan. */
+  public Deadline deadline(int parts) {
+    Duration time = scanTime.dividedBy(parts);
+    return store.isRemote() ? new Deadline(time) : Deadline.ofProcessorTime(time);
+  }
+
   /** For the classes of this package, which apply the mesh and the checks themselves. */
   SpanStore store() {
     return store;
@@ -236,7 +255,7 @@ public final class QueryService implements SpanAccess {
   public Completeness search(
       TraceQuery query, SpanFilter filter, TraceLimit limit, TraceReader reader)
       throws IOException {
-    TraceSearch search = new TraceSearch(limit, reader, new Deadline(scanTime));
+    TraceSearch search = new TraceSearch(limit, reader, deadline(1));
     SpanPredicate required =
         RenamedAttributes.byEveryName(query.predicate().and(filter.required()));
     TraceVisitor matching =
@@ -405,7 +424,7 @@ public final class QueryService implements SpanAccess {
   }
 
   /** The spans of a remote store are joined in this process, which needs a memory permit. */
-  void readCalls(TimeRange range, ServiceCallObserver observer) {
+  public void readCalls(TimeRange range, ServiceCallObserver observer) {
     QueryContext current = context();
     Executor permit = store.isRemote() ? current::runWithPermit : Runnable::run;
     permit.execute(() -> store.calls(range, current.checkingCalls(observer)));

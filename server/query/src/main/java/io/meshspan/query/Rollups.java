@@ -2,6 +2,7 @@ package io.meshspan.query;
 
 import io.meshspan.model.requests.SpanOutcome;
 import io.meshspan.model.requests.StatusCodes;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.SpanObserver;
@@ -53,7 +54,7 @@ public record Rollups(QueryService queries) {
    */
   public void correctErrors(
       TimeRange range, Predicate<String> names, ObjLongConsumer<SpanCursor> consumer) {
-    Deadline deadline = new Deadline(queries.scanTime().dividedBy(4));
+    Deadline deadline = queries.deadline(4);
     queries.sum(
         new SpanProjection(
             range,

@@ -1,5 +1,7 @@
 package io.meshspan.query;
 
+import io.meshspan.query.limits.QueryContext;
+import io.meshspan.query.search.TraceReader;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;

@@ -21,7 +21,7 @@ import io.meshspan.diagnosis.settings.SettingsSource;
 import io.meshspan.diagnosis.state.StateStore;
 import io.meshspan.diagnosis.state.StoredJson;
 import io.meshspan.model.consumers.GroupLag;
-import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.names.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SpanFeed;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.names.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.SharedDocuments;
 import io.meshspan.store.SharedDocuments.Document;

@@ -13,9 +13,10 @@ import io.meshspan.diagram.Violation;
 import io.meshspan.log.text.Secrets;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -343,23 +344,23 @@ public final class Diagrams {
   /** Adds whole traces, the newest first, and the nodes' starts and stops. */
   private void read(
       QueryService queries, TimeRange range, SpanPredicate wanted, Consumer<Trace> onTrace) {
-    long deadline = System.nanoTime() + queries.scanTime().toNanos();
+    Deadline deadline = queries.deadline(1);
     long[] oldest = {range.endEpochNanos()};
     SpanPredicate all =
         new SpanPredicate.Any(List.of(wanted, new SpanPredicate.OnName(DiagramSpan::isLifecycle)));
     queries.scan(
         new TraceFilter(range.widenedBy(LEAD / 2).startingEarlier(LEAD / 2), all),
         TraceVisitor.asLongAs(
-            () -> System.nanoTime() < deadline,
+            () -> !deadline.isExpired(),
             trace -> {
               spans.addAll(trace.spans());
               onTrace.accept(trace);
               oldest[0] = trace.startEpochNanos();
-              return spans.size() < MAX_SPANS && System.nanoTime() < deadline
+              return spans.size() < MAX_SPANS && !deadline.isExpired()
                   ? TraceVisitor.Next.CONTINUE
                   : TraceVisitor.Next.STOP;
             }));
-    if (spans.size() >= MAX_SPANS || System.nanoTime() >= deadline) {
+    if (spans.size() >= MAX_SPANS || deadline.isExpired()) {
       notes.add(
           "Cut: traces that began before %s were not read. Narrow the range."
               .formatted(Instant.EPOCH.plusNanos(oldest[0]).truncatedTo(ChronoUnit.SECONDS)));

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * Makes a span that shares its caller's id a child of the caller. Unlike {@link
- * io.meshspan.query.SharedSpanIds}, it works on a part of a trace: the new id depends only on the
- * old one.
+ * io.meshspan.query.search.SharedSpanIds}, it works on a part of a trace: the new id depends only
+ * on the old one.
  */
 final class CalleeIds {
   private final Map<SpanId, Span> callers = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreCounts;
 import io.meshspan.store.StoreUnavailableException;

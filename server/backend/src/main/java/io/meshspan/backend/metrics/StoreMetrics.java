@@ -1,6 +1,6 @@
 package io.meshspan.backend.metrics;
 
-import io.meshspan.query.DiskStatistics;
+import io.meshspan.query.statistics.DiskStatistics;
 import io.meshspan.store.SpanStore;
 import java.time.Duration;
 import java.util.List;

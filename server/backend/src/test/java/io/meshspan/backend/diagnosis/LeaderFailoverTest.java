@@ -10,7 +10,7 @@ import io.meshspan.diagnosis.coverage.BlindSpot;
 import io.meshspan.diagnosis.finding.Finding;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.summary.Verdict;
-import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.names.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Resource;

@@ -1,8 +1,8 @@
 package io.meshspan.query.calls;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.calls.CallSeries.Call;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SeriesKey;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanObserver;
@@ -40,7 +40,7 @@ public final class CallCollector implements SpanObserver {
    */
   public static Optional<List<CallSeries>> collect(
       QueryService queries, CallFilter filter, ChartSteps steps) {
-    CallCollector collector = new CallCollector(filter, steps, new Deadline(queries.scanTime()));
+    CallCollector collector = new CallCollector(filter, steps, queries.deadline(1));
     SpanPredicate isCall =
         new SpanPredicate.OnService(filter.services()::contains)
             .and(new SpanPredicate.OnKind(filter.kinds()));

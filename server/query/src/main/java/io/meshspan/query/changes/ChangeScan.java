@@ -1,8 +1,8 @@
 package io.meshspan.query.changes;
 
 import io.meshspan.model.consumers.SpanFields;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.query.protocols.NodeNames;
 import io.meshspan.query.protocols.SpanColumns;
@@ -93,7 +93,7 @@ final class ChangeScan {
     this.service = service;
     this.window = window;
     declarations = queries.shared(Declarations.class, () -> new Declarations(queries.classifier()));
-    deadline = new Deadline(queries.scanTime());
+    deadline = queries.deadline(1);
     if (window.start == window.end) {
       notes.add("The time range is empty, or has not begun.");
     } else if (window.start - window.from < Window.MIN_DATA) {

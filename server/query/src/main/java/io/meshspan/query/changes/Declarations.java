@@ -8,7 +8,7 @@ import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
 import io.meshspan.model.runtime.SpanActivity;
-import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.Comparator;

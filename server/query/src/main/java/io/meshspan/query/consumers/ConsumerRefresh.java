@@ -1,8 +1,8 @@
 package io.meshspan.query.consumers;
 
-import io.meshspan.query.QueryClient;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.TimeRange;
 import java.time.Duration;
 

@@ -1,10 +1,10 @@
 package io.meshspan.query.heatmap;
 
 import io.meshspan.model.requests.StatusCodes;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.SpanFilter;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.names.RenamedAttributes;
+import io.meshspan.query.search.SpanFilter;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SpanCursor;
@@ -234,7 +234,7 @@ public final class MatchingSpans {
 
   /** A response takes several passes, so each gets a part of the time. */
   Deadline deadlineOfPass() {
-    return new Deadline(queries.scanTime().dividedBy(2));
+    return queries.deadline(2);
   }
 
   private boolean read(

@@ -1,9 +1,9 @@
 package io.meshspan.query.heatmap;
 
-import io.meshspan.query.Completeness;
-import io.meshspan.query.TraceLimit;
-import io.meshspan.query.TraceReader;
-import io.meshspan.query.TraceSearch;
+import io.meshspan.query.limits.Completeness;
+import io.meshspan.query.search.TraceLimit;
+import io.meshspan.query.search.TraceReader;
+import io.meshspan.query.search.TraceSearch;
 import io.meshspan.store.TraceVisitor;
 import io.meshspan.store.TraceVisitor.Next;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.meshspan.query.heatmap;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.heatmap.Differences.Side;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanGrouping;
 import io.meshspan.store.TraceIdSample;
 import io.meshspan.store.TraceVisitor;

@@ -4,9 +4,9 @@ import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.group.GroupReport;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.query.Deadline;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.store.SeriesExtent;
 import io.meshspan.store.SeriesKey;
@@ -222,7 +222,7 @@ public final class ActivityScan {
     long start = range.startEpochNanos();
     long from = ScanBudget.readFrom(queries, range, name -> true, NEWEST_SPANS);
     TimeRange newest = new TimeRange(from, range.endEpochNanos());
-    Deadline forNewest = new Deadline(queries.scanTime());
+    Deadline forNewest = queries.deadline(1);
     tryRead(newest, SpanPredicate.anything(), Long.MAX_VALUE, forNewest);
     if (isAtLimit(forNewest)) {
       return range.endEpochNanos();
@@ -239,7 +239,7 @@ public final class ActivityScan {
   }
 
   private long readOlder(long start, long before, Optional<ProcessExtents> extents) {
-    Deadline deadline = new Deadline(queries.scanTime().dividedBy(10));
+    Deadline deadline = queries.deadline(10);
     long firstWidth = queries.isStoreRemote() ? FIRST_REMOTE_WINDOW : FIRST_WINDOW;
     long width = firstWidth;
     long from = before;

@@ -1,7 +1,7 @@
 package io.meshspan.query.protocols;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.traceql.TagField;
 import io.meshspan.query.traceql.TagValueSearch;
 import io.meshspan.query.traceql.TraceQl;

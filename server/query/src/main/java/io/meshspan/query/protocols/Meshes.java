@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.meshspan.model.names.AttributeNames;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.nodes.ResourcePredicates;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
@@ -30,7 +30,7 @@ public record Meshes(@JsonIgnore List<MeshId> sorted, boolean isPartial) {
   private static final int SPANS_PER_SCAN = 500;
 
   public static Meshes of(QueryService queries, TimeRange range) {
-    Deadline deadline = new Deadline(queries.scanTime());
+    Deadline deadline = queries.deadline(1);
     Set<MeshId> found = new TreeSet<>();
     int[] spans = {SPANS_PER_SCAN};
     boolean[] hasPending = {false};

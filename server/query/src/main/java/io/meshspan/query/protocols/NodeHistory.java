@@ -8,7 +8,7 @@ import io.meshspan.model.Freshness;
 import io.meshspan.model.group.GroupReport.Role;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;

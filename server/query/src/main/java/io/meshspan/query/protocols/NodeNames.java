@@ -1,8 +1,8 @@
 package io.meshspan.query.protocols;
 
-import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.ServerAddresses;
+import io.meshspan.query.names.ProcessName;
+import io.meshspan.query.names.ServerAddresses;
 import io.meshspan.query.nodes.NodeDirectory;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;

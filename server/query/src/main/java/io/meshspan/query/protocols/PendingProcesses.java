@@ -4,9 +4,9 @@ import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
-import io.meshspan.query.Deadline;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
@@ -125,7 +125,7 @@ public final class PendingProcesses {
   private static Map<Sender, Long> read(
       QueryService queries, TimeRange range, SpanPredicate spans) {
     Map<Sender, Long> senders = new HashMap<>();
-    Deadline deadline = new Deadline(queries.scanTime().dividedBy(10));
+    Deadline deadline = queries.deadline(10);
     queries
         .inAllMeshes()
         .observe(

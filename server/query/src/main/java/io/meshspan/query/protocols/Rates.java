@@ -2,9 +2,9 @@ package io.meshspan.query.protocols;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.meshspan.model.Json;
-import io.meshspan.query.FamilyClassifier;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.Rollups;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.SpanRollup;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Status;

@@ -1,9 +1,9 @@
 package io.meshspan.query.protocols;
 
-import io.meshspan.query.Completeness;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.SpanFilter;
-import io.meshspan.query.TraceLimit;
+import io.meshspan.query.limits.Completeness;
+import io.meshspan.query.search.SpanFilter;
+import io.meshspan.query.search.TraceLimit;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;

@@ -9,8 +9,8 @@ import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
 import io.meshspan.model.runtime.MessageText;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanCursor;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
@@ -160,7 +160,7 @@ public final class NodeMessages {
     SpanPredicate reports =
         new SpanPredicate.OnName(SpanNames.RUNTIME_MESSAGE::equals)
             .and(new SpanPredicate.Any(moments));
-    Deadline deadline = new Deadline(queries.scanTime().dividedBy(10));
+    Deadline deadline = queries.deadline(10);
     queries.scan(
         new TraceFilter(new TimeRange(Collections.min(times), Collections.max(times)), reports),
         TraceVisitor.asLongAs(

@@ -1,8 +1,8 @@
 package io.meshspan.query.services;
 
 import io.meshspan.model.requests.SpanOutcome;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.services.Traffic.Destination;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
@@ -59,7 +59,7 @@ final class CalleeResolver {
     this.traffic = traffic;
     this.services = services;
     this.senders = traffic.senders().stream().collect(Collectors.groupingBy(Component::name));
-    this.lookbackTime = new Deadline(queries.scanTime().dividedBy(20));
+    this.lookbackTime = queries.deadline(20);
   }
 
   void resolve() {

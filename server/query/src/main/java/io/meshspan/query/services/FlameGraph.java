@@ -1,10 +1,10 @@
 package io.meshspan.query.services;
 
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
 import io.meshspan.query.analysis.UnfinishedSpans;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;

@@ -1,7 +1,7 @@
 package io.meshspan.query.services;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
@@ -95,7 +95,7 @@ final class SampledScan {
   }
 
   private SpanCensus census(TimeRange part) {
-    return SpanCensus.of(queries, steps, part, test, new Deadline(queries.scanTime().dividedBy(4)));
+    return SpanCensus.of(queries, steps, part, test, queries.deadline(4));
   }
 
   /**
@@ -103,7 +103,7 @@ final class SampledScan {
    * non-matching spans too.
    */
   private boolean readAll(long matches, Traffic traffic) {
-    Deadline ownTime = new Deadline(queries.scanTime().dividedBy(4));
+    Deadline ownTime = queries.deadline(4);
     boolean[] fits = {true};
     queries.scan(
         new TraceFilter(steps.range(), test, SpanFacts::reads),

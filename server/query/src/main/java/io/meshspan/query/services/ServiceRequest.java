@@ -1,6 +1,6 @@
 package io.meshspan.query.services;
 
-import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.names.FamilyClassifier;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.meshspan.query.services;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanCountObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.TimeRange;

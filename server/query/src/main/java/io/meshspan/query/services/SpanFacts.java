@@ -4,7 +4,7 @@ import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.requests.OperationNames;
 import io.meshspan.model.requests.StatusCodes;
-import io.meshspan.query.FamilyClassifier;
+import io.meshspan.query.names.FamilyClassifier;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.SamplingThreshold;
 import io.meshspan.store.model.Span;

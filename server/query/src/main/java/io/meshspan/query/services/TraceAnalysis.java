@@ -3,7 +3,7 @@ package io.meshspan.query.services;
 import static io.meshspan.query.traceql.evaluate.TraceTree.NONE;
 
 import io.meshspan.model.requests.SpanOutcome;
-import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.search.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.model.Span;

@@ -1,7 +1,7 @@
 package io.meshspan.query.services;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;
 import io.meshspan.store.TimeRange;
@@ -42,7 +42,7 @@ final class TrafficReader {
     this.queries = queries;
     this.range = range;
     this.budget = budget;
-    this.deadline = new Deadline(queries.scanTime());
+    this.deadline = queries.deadline(1);
     this.services = Set.copyOf(queries.services());
     this.remoteSpans = queries.isStoreRemote() ? queries.countSpansOfAllMeshes(range) : 0;
   }

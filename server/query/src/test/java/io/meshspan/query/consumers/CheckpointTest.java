@@ -5,9 +5,9 @@ import static io.meshspan.query.protocols.StoredSpans.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.meshspan.model.consumers.ConsumerCluster;
-import io.meshspan.query.QueryClient;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.SpanProjection;
 import io.meshspan.store.SpanStore;
 import io.meshspan.store.StoreWarning;

@@ -2,9 +2,9 @@ package io.meshspan.query.heatmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.meshspan.query.QueryClient;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanProjection;

@@ -4,8 +4,8 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
-import io.meshspan.query.QueryClient;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.model.TraceId;
 
 /**
@@ -33,6 +33,11 @@ public record ApiRequest(
     String text = path("id");
     return TraceId.ofHex(text)
         .orElseThrow(() -> new InvalidParameterException(error.formatted(text)));
+  }
+
+  @Override
+  public boolean isUrgent() {
+    return parameters.text("incident").isPresent();
   }
 
   @Override

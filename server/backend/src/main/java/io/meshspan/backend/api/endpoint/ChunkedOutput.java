@@ -9,7 +9,7 @@ import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.http.BackpressuredResponse;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.StoreWarning;
 import java.io.OutputStream;
 import java.util.Arrays;

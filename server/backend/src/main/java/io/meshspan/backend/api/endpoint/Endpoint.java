@@ -6,13 +6,14 @@ import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.QueryParams;
+import com.linecorp.armeria.common.util.TimeoutMode;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.query.NotFoundException;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -89,6 +90,8 @@ public final class Endpoint implements HttpService {
 
   private CompletableFuture<HttpResponse> handle(ServiceRequestContext context, HttpData body) {
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+    // On a busy machine, a request that has arrived waits for its turn.
+    context.setRequestTimeout(TimeoutMode.SET_FROM_NOW, timeouts.whole());
     context.blockingTaskExecutor().execute(() -> handle(context, body, response));
     return response;
   }

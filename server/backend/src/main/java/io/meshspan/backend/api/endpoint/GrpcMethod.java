@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import com.linecorp.armeria.common.AggregatedHttpRequest;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.util.TimeoutMode;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
@@ -13,9 +14,10 @@ import io.meshspan.backend.grpc.GrpcMessage;
 import io.meshspan.backend.grpc.GrpcResponse;
 import io.meshspan.backend.grpc.GrpcStatusCode;
 import io.meshspan.backend.grpc.GrpcStreamingResponse;
+import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import io.meshspan.query.NotFoundException;
-import io.meshspan.query.QueryClient;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.QueryClient;
+import io.meshspan.query.limits.StoreWarnings;
 import java.io.IOException;
 
 /**
@@ -109,6 +111,7 @@ public final class GrpcMethod<Q extends MessageLite> implements HttpService {
       return GrpcResponse.status(GrpcStatusCode.INVALID_ARGUMENT, e.getMessage());
     }
     GrpcStreamingResponse stream = new GrpcStreamingResponse(context);
+    context.setRequestTimeout(TimeoutMode.SET_FROM_NOW, Timeouts.standard().whole());
     context.blockingTaskExecutor().execute(() -> handle(request, stream, context));
     return stream.response();
   }

@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.jaeger;
 
 import io.meshspan.log.text.DurationText;
-import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.search.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.StoreWarning;
 import io.meshspan.store.model.Attribute;

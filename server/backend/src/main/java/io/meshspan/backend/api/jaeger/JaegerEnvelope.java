@@ -9,7 +9,7 @@ import io.meshspan.backend.api.endpoint.ApiRequest;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.JsonResponse.Layout;
 import io.meshspan.backend.api.endpoint.ResponseBody;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
 import java.util.List;

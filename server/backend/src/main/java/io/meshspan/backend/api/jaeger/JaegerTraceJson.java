@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.jaeger;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.search.SharedSpanIds;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.AttributeValue;
 import io.meshspan.store.model.Event;

@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.mcp;
 
-import io.meshspan.query.Deadline;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.series.Arithmetic;
 import io.meshspan.query.series.Series;
 import io.meshspan.query.series.SeriesLimits;
@@ -34,7 +34,7 @@ final class MetricsTool {
         steps == 1 ? TimeGrid.single(start, end) : new TimeGrid(start, start + steps * step, step);
     MetricsEvaluator evaluator =
         MetricsQuery.parse(query).over(grid, new SeriesLimits(MAX_SERIES, 0));
-    Deadline deadline = new Deadline(call.queries().scanTime());
+    Deadline deadline = call.queries().deadline(1);
     boolean isComplete =
         evaluator.evaluate(grid.range(), MeshArgument.queries(call), () -> !deadline.isExpired());
     SeriesResult result = evaluator.result();

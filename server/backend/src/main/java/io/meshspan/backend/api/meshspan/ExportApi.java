@@ -13,7 +13,7 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.http.BackpressuredResponse.Timeouts;
 import io.meshspan.backend.http.PlainText;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.TraceReader;
+import io.meshspan.query.search.TraceReader;
 import io.meshspan.store.StoreUnavailableException;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.model.TraceId;

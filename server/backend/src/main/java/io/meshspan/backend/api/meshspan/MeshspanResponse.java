@@ -7,7 +7,7 @@ import io.meshspan.backend.api.endpoint.Endpoint;
 import io.meshspan.backend.api.endpoint.JsonResponse;
 import io.meshspan.backend.api.endpoint.ResponseBody;
 import io.meshspan.backend.http.PlainText;
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import java.io.IOException;
 
 /** A JSON object that ends with the field {@code warnings} if the store has any. */

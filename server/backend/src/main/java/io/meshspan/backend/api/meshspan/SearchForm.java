@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.log.text.DurationText;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.traceql.TraceQl;
 import io.meshspan.store.AttributeKey;
 import io.meshspan.store.SpanPredicate.Place;

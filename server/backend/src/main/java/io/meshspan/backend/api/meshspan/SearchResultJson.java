@@ -3,16 +3,16 @@ package io.meshspan.backend.api.meshspan;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.meshspan.model.Json;
-import io.meshspan.query.Completeness;
-import io.meshspan.query.NodeCount;
-import io.meshspan.query.ProcessName;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.TraceLimit;
-import io.meshspan.query.TraceReader;
-import io.meshspan.query.TraceSummary;
 import io.meshspan.query.heatmap.MatchingSpans;
 import io.meshspan.query.heatmap.SlowestTraces;
+import io.meshspan.query.limits.Completeness;
+import io.meshspan.query.names.ProcessName;
 import io.meshspan.query.protocols.NodeNames;
+import io.meshspan.query.search.NodeCount;
+import io.meshspan.query.search.TraceLimit;
+import io.meshspan.query.search.TraceReader;
+import io.meshspan.query.search.TraceSummary;
 import io.meshspan.store.TraceQuery;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
@@ -91,7 +91,7 @@ record SearchResultJson(
 
   private void write(Trace trace, MatchingSpans spans, QueryService queries, JsonGenerator json)
       throws IOException {
-    TraceSummary summary = TraceSummary.of(trace, queries);
+    TraceSummary summary = TraceSummary.of(trace, queries.classifier(), queries.operationNames());
     NodeNames names = NodeNames.of(queries, trace.spans());
     Optional<String> value = by.flatMap(key -> valueOf(key, summary, trace));
     Optional<ProcessName> called =

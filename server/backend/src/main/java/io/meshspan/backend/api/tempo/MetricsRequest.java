@@ -1,8 +1,8 @@
 package io.meshspan.backend.api.tempo;
 
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.series.SeriesLimits;
 import io.meshspan.query.series.SeriesResult;
 import io.meshspan.query.series.TimeGrid;
@@ -108,7 +108,7 @@ final class MetricsRequest {
 
   Result run(QueryService queries) {
     MetricsEvaluator evaluator = query.over(grid, limits);
-    Deadline deadline = new Deadline(queries.scanTime());
+    Deadline deadline = queries.deadline(1);
     boolean isComplete = evaluator.evaluate(grid.range(), queries, () -> !deadline.isExpired());
     return result(evaluator, isComplete, queries);
   }
@@ -120,7 +120,7 @@ final class MetricsRequest {
    */
   Result run(QueryService queries, StreamedMetrics.Parts parts, LongSupplier nanoTime) {
     MetricsEvaluator evaluator = query.over(grid, limits);
-    Deadline deadline = new Deadline(queries.scanTime());
+    Deadline deadline = queries.deadline(1);
     boolean isComplete =
         new StreamedMetrics(evaluator, grid, parts, nanoTime).run(queries, deadline);
     return result(evaluator, isComplete, queries);

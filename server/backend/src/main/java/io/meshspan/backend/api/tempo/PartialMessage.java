@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.tempo;
 
-import io.meshspan.query.StoreWarnings;
+import io.meshspan.query.limits.StoreWarnings;
 import java.util.Optional;
 
 /** The message of a response with the status PARTIAL. */

@@ -4,7 +4,7 @@ import io.meshspan.backend.api.otlp.OtlpValues;
 import io.meshspan.proto.tempo.ServiceStats;
 import io.meshspan.proto.tempo.SpanSet;
 import io.meshspan.proto.tempo.TraceSearchMetadata;
-import io.meshspan.query.ServiceCount;
+import io.meshspan.query.search.ServiceCount;
 import io.meshspan.query.traceql.MatchedTrace;
 import io.meshspan.query.traceql.MatchedTrace.MatchedSpan;
 import io.meshspan.query.traceql.MatchedTrace.Spanset;

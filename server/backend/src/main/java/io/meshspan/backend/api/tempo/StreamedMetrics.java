@@ -1,7 +1,7 @@
 package io.meshspan.backend.api.tempo;
 
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.series.SeriesResult;
 import io.meshspan.query.series.TimeGrid;
 import io.meshspan.query.traceql.MetricsEvaluator;

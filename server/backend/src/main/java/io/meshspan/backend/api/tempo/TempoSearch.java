@@ -5,8 +5,8 @@ import io.meshspan.backend.api.otlp.ProtobufJson;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.QueryParameters;
 import io.meshspan.proto.tempo.SearchMetrics;
-import io.meshspan.query.Deadline;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.limits.Deadline;
 import io.meshspan.query.names.RenamedAttributes;
 import io.meshspan.query.traceql.MatchedTrace;
 import io.meshspan.query.traceql.TraceQl;
@@ -104,7 +104,7 @@ final class TempoSearch {
   }
 
   void run(QueryService queries, MatchConsumer consumer) throws IOException {
-    Deadline deadline = new Deadline(queries.scanTime());
+    Deadline deadline = queries.deadline(1);
     try {
       queries.scanOverlapping(
           new TraceFilter(range, condition.necessary(), condition.keys()),

@@ -13,7 +13,7 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.proto.tempo.PartialStatus;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.TraceReader;
+import io.meshspan.query.search.TraceReader;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;

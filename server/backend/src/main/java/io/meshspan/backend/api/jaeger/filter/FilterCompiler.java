@@ -5,7 +5,7 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.proto.jaeger.expression.Call;
 import io.meshspan.proto.jaeger.expression.Expression;
 import io.meshspan.proto.jaeger.expression.ScalarList;
-import io.meshspan.query.SpanFilter;
+import io.meshspan.query.search.SpanFilter;
 import io.meshspan.query.traceql.parse.RegexCompiler;
 import io.meshspan.store.SpanPredicate;
 import io.meshspan.store.SpanPredicate.Place;

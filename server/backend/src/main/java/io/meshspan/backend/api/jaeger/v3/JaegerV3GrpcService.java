@@ -18,10 +18,10 @@ import io.meshspan.proto.jaeger.GetOperationsRequest;
 import io.meshspan.proto.jaeger.GetServicesRequest;
 import io.meshspan.proto.jaeger.GetServicesResponse;
 import io.meshspan.proto.jaeger.GetTraceRequest;
-import io.meshspan.query.Completeness;
-import io.meshspan.query.Dependencies;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
+import io.meshspan.query.dependencies.Dependencies;
+import io.meshspan.query.limits.Completeness;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;
@@ -123,7 +123,7 @@ final class JaegerV3GrpcService {
             GrpcTraceQuery.range(request.getStartTime(), request.getEndTime()));
     checkComplete(dependencies.completeness());
     DependenciesResponse.Builder response = DependenciesResponse.newBuilder();
-    for (io.meshspan.query.Dependency each : dependencies.sorted()) {
+    for (io.meshspan.query.dependencies.Dependency each : dependencies.sorted()) {
       response.addDependencies(
           Dependency.newBuilder()
               .setParent(each.parent())

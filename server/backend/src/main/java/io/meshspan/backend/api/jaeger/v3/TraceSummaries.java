@@ -2,7 +2,7 @@ package io.meshspan.backend.api.jaeger.v3;
 
 import io.meshspan.proto.jaeger.ServiceSummary;
 import io.meshspan.proto.jaeger.TraceSummary;
-import io.meshspan.query.ServiceCount;
+import io.meshspan.query.search.ServiceCount;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanId;
 import io.meshspan.store.model.Trace;

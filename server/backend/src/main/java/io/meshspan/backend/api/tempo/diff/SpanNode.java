@@ -1,6 +1,6 @@
 package io.meshspan.backend.api.tempo.diff;
 
-import io.meshspan.query.SharedSpanIds;
+import io.meshspan.query.search.SharedSpanIds;
 import io.meshspan.query.traceql.evaluate.TraceTree;
 import io.meshspan.store.model.AttributeValue.StringValue;
 import io.meshspan.store.model.Span;

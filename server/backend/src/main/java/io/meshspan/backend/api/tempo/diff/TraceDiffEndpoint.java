@@ -11,7 +11,7 @@ import io.meshspan.backend.api.parameters.InvalidParameterException;
 import io.meshspan.backend.api.parameters.JsonParameter;
 import io.meshspan.query.NotFoundException;
 import io.meshspan.query.QueryService;
-import io.meshspan.query.TraceReader;
+import io.meshspan.query.search.TraceReader;
 import io.meshspan.store.model.Trace;
 import io.meshspan.store.model.TraceId;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.meshspan.backend.Client;
 import io.meshspan.backend.api.parameters.InvalidParameterException;
-import io.meshspan.query.SpanFilter;
+import io.meshspan.query.search.SpanFilter;
 import io.meshspan.store.model.Attribute;
 import io.meshspan.store.model.Event;
 import io.meshspan.store.model.Link;

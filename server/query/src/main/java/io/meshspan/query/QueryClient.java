@@ -1,7 +1,0 @@
-package io.meshspan.query;
-
-/** The client of one request. */
-public interface QueryClient extends Cancellation {
-  /** Collects the warnings of the request's queries. Always the same instance. */
-  StoreWarnings warnings();
-}

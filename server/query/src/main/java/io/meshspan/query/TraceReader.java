@@ -1,9 +1,0 @@
-package io.meshspan.query;
-
-import io.meshspan.store.model.Trace;
-import java.io.IOException;
-
-/** Receives traces. Implementations must not hold on to them, since they can be large. */
-public interface TraceReader {
-  void read(Trace trace) throws IOException;
-}

@@ -1,0 +1,2 @@
+/** Counts of the calls between services, and between their instances. */
+package io.meshspan.query.dependencies;
