@@ -45,7 +45,7 @@ final class ThreadDeaths {
     this.copies = copies;
   }
 
-  /** Works on a full heap. A periodic task ends without its thread. */
+  /** Works on a full heap. {@code endsThread} is false if a scheduled task fails. */
   void add(Thread thread, Throwable thrown, boolean endsThread, long now) {
     Slot slot = slots[next.getAndIncrement() & (SLOTS - 1)];
     slot.dyingThreadId = endsThread ? Overridable.idOf(thread) : 0;

@@ -16,7 +16,7 @@ import net.bytebuddy.jar.asm.Opcodes;
 
 /**
  * A generated class from which woven code gets its listeners. It is in {@code java.lang}, which
- * every class loader and module sees. It has returned before a listener runs at an entry, and has
+ * every class loader and module sees. It is not on the stack while an entry listener runs, and has
  * no privileged block, so it lends no permissions. It cannot be unloaded, but refers to nothing
  * after {@link #disconnect}.
  */

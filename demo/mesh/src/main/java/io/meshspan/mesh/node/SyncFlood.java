@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
  * memory if possible, so that the disk is not involved.
  */
 final class SyncFlood {
-  /** Each takes 56 bytes of 64 KiB. */
+  /** Overflows the 64 KiB ring buffer, at 56 bytes per event. */
   private static final int SYNCS = 1_500;
 
   private static final Path IN_MEMORY = Path.of("/dev/shm");

@@ -23,7 +23,7 @@ abstract class StartedSpan {
   final Span span;
   final Context context;
   final boolean recording;
-  // Not volatile: a span that other threads modify is handed over previous it is closed.
+  // Not volatile: a span that other threads modify is safely published before it is closed.
   private Attributes labels;
   private Object previous; // restores the previous context; null if detached
   private final Thread owner;
@@ -113,7 +113,7 @@ abstract class StartedSpan {
 
   /** Ends and measures the span. Only the first call has an effect. */
   final void finish() {
-    if (endsNow()) {
+    if (tryEnd()) {
       measure(0);
       try {
         span.end();
@@ -128,7 +128,7 @@ abstract class StartedSpan {
    * method that uses a class which is not loaded yet, such as Instant.
    */
   final void finishAt(Instant end) {
-    if (endsNow()) {
+    if (tryEnd()) {
       measure(SpanStart.nanosBeforeNow(end));
       try {
         span.end(end);
@@ -138,8 +138,8 @@ abstract class StartedSpan {
     }
   }
 
-  /** Whether to end the span; a second call is counted. */
-  private boolean endsNow() {
+  /** Marks the span as ended. A second call returns false, and is counted. */
+  private boolean tryEnd() {
     if (!ENDED.compareAndSet(this, false, true)) {
       telemetry.reject(Rejection.CLOSED_TWICE, type.name());
       return false;

@@ -24,7 +24,7 @@ final class Followers {
     this.membership = membership;
   }
 
-  /** The previous reading is the same one at the start. */
+  /** On the first poll, {@code previous} and {@code cluster} are equal. */
   void report(ClusterMetadata previous, ClusterMetadata cluster, BrokerSpans spans) {
     boolean isFirst = previous.at() == cluster.at();
     Map<Integer, List<Partition>> lacking = new TreeMap<>();

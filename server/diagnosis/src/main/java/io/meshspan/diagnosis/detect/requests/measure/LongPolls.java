@@ -32,7 +32,7 @@ public final class LongPolls {
    */
   private static final int ROUND_WEIGHT = 3;
 
-  private static final int MAX_UNROUND = 100;
+  private static final int MAX_NON_TIMEOUT_SCORE = 100;
 
   private LongPolls() {}
 
@@ -45,7 +45,7 @@ public final class LongPolls {
     boolean isRound = ownTime > MIN_TIMEOUT - JITTER && (ownTime + JITTER) % ROUND < 2 * JITTER;
     if (ownTime > MIN_TIMEOUT - ROUND) {
       operation.unroundTimes =
-          Math.min(MAX_UNROUND, operation.unroundTimes + (isRound ? -ROUND_WEIGHT : 1));
+          Math.min(MAX_NON_TIMEOUT_SCORE, operation.unroundTimes + (isRound ? -ROUND_WEIGHT : 1));
     }
     return operation.unroundTimes < 0
         || isNamedLikeOne(span.name())
