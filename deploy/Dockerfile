@@ -26,7 +26,7 @@ CMD ["--help"]
 
 FROM runtime AS backend
 COPY --from=build /src/cli/target/meshspan.jar ./
-# For other images to copy: docs/servers/agent.md.
+# For other images to copy: docs/servers/containers.md.
 COPY --from=build /src/agent/target/meshspan-agent.jar ./
 # Page and Jaeger's API (over gRPC too), OTLP over gRPC and HTTP, Tempo's API, Jaeger's Thrift and sampling, Zipkin, metrics and health.
 EXPOSE 16686 16685 4317 4318 3200 14268 6831/udp 5778 9411 8888

@@ -1,5 +1,5 @@
 # Five nodes of the reference mesh: node-1.mesh to node-5.mesh. Each pod has its own identity service. They share the
-# root certificate in the secret "mesh-root"; see docs/operate/kubernetes.md.
+# root certificate in the secret "mesh-root"; see demo/mesh/README.md.
 apiVersion: v1
 kind: Service
 metadata: {name: mesh}

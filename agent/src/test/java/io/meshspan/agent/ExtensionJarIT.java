@@ -72,7 +72,7 @@ final class ExtensionJarIT {
 
   @Test
   void theModulesHaveTheNamesThatTheManualGives() throws IOException {
-    String manual = Files.readString(Path.of("..", "docs", "applications", "agent.md"));
+    String manual = Files.readString(Path.of("..", "docs", "applications", "extension.md"));
     String section = manual.split("\n## Remove", 2)[1].split("\n## ", 2)[0];
     Stream<String> documented =
         Pattern.compile("meshspan-[a-z0-9-]+").matcher(section).results().map(MatchResult::group);

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a mesh with one process per node, as docs/start/demo.md describes. */
+/** Runs a mesh with one process per node, as demo/mesh/README.md describes. */
 @Tag("process")
 final class NodeIT {
-  private static final Path PAGE = MeshspanProcess.REPOSITORY.resolve("docs/start/demo.md");
+  private static final Path PAGE = MeshspanProcess.REPOSITORY.resolve("demo/mesh/README.md");
   private static final String SECTION = "\n## Nodes\n";
   private static final Path JAR = MeshspanProcess.JAR;
   private static final String OTLP_PORT = "4318";

@@ -5,7 +5,7 @@ import io.meshspan.api.raft.ElectionOutcome;
 import io.meshspan.sdk.MeshspanSdk;
 import java.io.IOException;
 
-/** The typed span of README.md and docs/start/concepts.md. */
+/** The typed span of README.md. */
 public final class TypedElection {
   /** The other two nodes of a Raft group. */
   public interface Peers {

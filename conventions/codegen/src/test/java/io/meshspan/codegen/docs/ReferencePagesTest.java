@@ -20,7 +20,7 @@ class ReferencePagesTest {
     "clickhouse.md",
     "filters.md",
     "rule-format.md",
-    "backends.md",
+    "agent.md",
     "clients.md",
     "commands.md",
     "compatibility.md",

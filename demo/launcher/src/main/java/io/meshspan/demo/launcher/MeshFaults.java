@@ -51,7 +51,7 @@ final class MeshFaults implements FaultEffects {
           fault.target()
               + " has no eBPF in the kernel"
               + (ebpf.isEmpty() ? " yet" : " (ebpf=" + ebpf + ")")
-              + "; see docs/start/demo.md for the requirements.");
+              + "; see demo/mesh/README.md for the requirements.");
     }
   }
 

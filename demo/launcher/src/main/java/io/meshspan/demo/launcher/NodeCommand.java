@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     name = "node",
     header = "Runs one node of a mesh.",
     description = {
-      "Start the other nodes in other terminals or on other machines; docs/start/demo.md has an example."
+      "Start the other nodes in other terminals or on other machines; demo/mesh/README.md has an example."
           + " Ctrl-C stops it."
     },
     footer = {
@@ -34,7 +34,7 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "FILE",
       required = true,
       description =
-          "Configuration with lines \"name = value\"; docs/start/demo.md lists the names.")
+          "Configuration with lines \"name = value\"; demo/mesh/README.md lists the names.")
   private Path config;
 
   private String links = "";

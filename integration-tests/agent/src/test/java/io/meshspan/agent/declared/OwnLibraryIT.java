@@ -29,8 +29,8 @@ final class OwnLibraryIT {
 
   @Test
   void theGuidesProfileReportsALeaderAndItsSuccessor(@TempDir Path folder) throws Exception {
-    String guide = Files.readString(Agents.repository().resolve("docs/servers/own-library.md"));
-    String yaml = guide.split("```yaml\\R", 2)[1].split("```", 2)[0];
+    String guide = Files.readString(Agents.repository().resolve("docs/servers/profiles.md"));
+    String yaml = guide.split("\n## Hooks", 2)[1].split("```yaml\\R", 2)[1].split("```", 2)[0];
     Path profile = Files.writeString(folder.resolve("raft.yaml"), yaml);
     Path sources = Agents.repository().resolve("integration-tests/agent/src/it/programs");
     List<Path> jars = new PinnedJars(OwnLibraryIT.class, "MicroRaft", "0.7").fetch();

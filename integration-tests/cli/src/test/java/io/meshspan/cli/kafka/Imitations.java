@@ -18,7 +18,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /**
- * How other servers differ from Apache Kafka. docs/servers/kafka-managed.md links the source of
+ * How other servers differ from Apache Kafka. systems/kafka/watcher/README.md links the source of
  * each behavior.
  */
 final class Imitations {

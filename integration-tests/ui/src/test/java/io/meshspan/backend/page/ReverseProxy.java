@@ -25,7 +25,7 @@ record ReverseProxy(Process process, int port) implements AutoCloseable {
   static ReverseProxy nginx(Path folder, String upstream, String directives) throws IOException {
     int port = freePort();
     String location =
-        Files.readString(REPOSITORY.resolve("docs/operate/proxy.md"))
+        Files.readString(REPOSITORY.resolve("docs/operate/access.md"))
             .replaceFirst("(?s).*```nginx(.*?)```.*", "$1")
             .replace("http://127.0.0.1:16686;", upstream + ";" + directives);
     Path file =
