@@ -19,6 +19,7 @@
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-api</artifactId></dependency>
     <!-- for the synthetic mesh and its histogram; the command itself runs as a process -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-linearizability</artifactId></dependency>
+    <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId></dependency>

@@ -13,7 +13,23 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  changed:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with: { fetch-depth: 2 } # the merge commit, and its parent on the target branch
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 17, cache: maven }
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
+          init-shell: none
+      - run: PATH="$PATH:$RUNNER_TEMP/bin" .ci/run changed HEAD^
+
   verify:
+    if: github.event_name == 'push'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -24,6 +40,7 @@ jobs:
 
   # The other parts of .ci/run, each on a machine of its own. nightly.yml runs the remaining tests.
   part:
+    if: github.event_name == 'push'
     strategy:
       fail-fast: false
       matrix:
@@ -43,6 +60,7 @@ jobs:
 
   # The README's two commands on the other platforms, with the slow tests.
   commands:
+    if: github.event_name == 'push'
     strategy:
       fail-fast: false
       matrix:

@@ -1,5 +1,7 @@
 package io.meshspan.bench.backend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,10 +10,13 @@ import io.meshspan.bench.Figures;
 import io.meshspan.bench.backend.BackendUnderTest.Protocol;
 import io.meshspan.bench.process.Http;
 import io.meshspan.bench.process.JavaProcess;
+import io.meshspan.bench.process.Poll;
 import io.meshspan.bench.process.TemporaryDirectory;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,28 +25,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Times the commands, routes and MCP tools on a generated mesh, and on ten times its spans. */
+/**
+ * Times the commands, routes, MCP tools and assertions on a generated mesh, and on ten times its
+ * spans.
+ */
 @Command(name = "interfaces")
 public final class InterfaceBench implements Callable<Integer> {
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String NODE = "node-1";
   private static final String QUERY = "{ status = error }";
 
-  /** The parameters that routes require. */
+  /** The parameters that routes require, by the last part of their path. */
   private static final Map<String, String> PARAMETERS =
       Map.of(
-          "/api/meshspan/node", "?name=" + NODE,
-          "/api/meshspan/service", "?name=" + NODE,
-          "/api/meshspan/flame-graph", "?service=" + NODE,
-          "/api/operations", "?service=" + NODE,
-          "/api/traces", "?service=" + NODE);
+          "node|service", "name=:service",
+          "flame-graph|operations|traces", "service=:service",
+          "calls|errors|latencies", "service=:service",
+          "traces|trace-summaries",
+              "query.service_name=:service&query.start_time_min=2020-01-01T00:00:00Z"
+                  + "&query.start_time_max=2100-01-01T00:00:00Z",
+          "compare", "first=:id&second=:id",
+          "differences", "areaMinDuration=5ms",
+          "spans", "q=" + URLEncoder.encode(QUERY, UTF_8),
+          "state", "of=links",
+          "timeline", "incident=1");
 
   @Spec private CommandSpec spec;
 
@@ -74,6 +89,17 @@ public final class InterfaceBench implements Callable<Integer> {
       }
       columns.add(figures);
     }
+    for (int count : List.of(2 * spans, 20 * spans)) {
+      for (var each : TestAssertions.of(count).entrySet()) {
+        time(
+            columns.get(0),
+            "assertion: %s, %,d spans".formatted(each.getKey(), count),
+            () -> {
+              each.getValue().run();
+              return "";
+            });
+      }
+    }
     System.out.printf("Milliseconds, the median of %d:%n%n%s", ROUNDS, Figures.table(columns));
     return 0;
   }
@@ -88,22 +114,35 @@ public final class InterfaceBench implements Callable<Integer> {
         var unused = backend.load(Protocol.HTTP, "--spans", "" + count, "--seed", "1");
         String url = backend.launch.jaegerUrl();
         String ports = "--port-offset=" + (URI.create(url).getPort() - 16_686);
-        for (String name : List.of("status", "findings", "changes", "diagram", "silence")) {
-          time(figures, name + ", " + size, command(build, name, ports));
+        awaitClassArchives(build, ports);
+        for (String name : List.of("status", "findings", "changes", "diagram", "silence list")) {
+          time(figures, name + ", " + size, command(build, (name + " " + ports).split(" ", -1)));
         }
         time(figures, "export, " + size, command(build, "export", ports, "--all", "" + file));
         String trace =
             JSON.readTree(Http.get(backend.api() + "search").body()).findPath("traceId").asText();
         timeRoutes(url, trace, size, figures);
-        timeTools(url + "/mcp", trace, size, figures);
-        time(figures, "import, " + size, command(build, "import", ports, "" + file));
+        timeTools(url, trace, size, figures);
+        String otlp = "--endpoint=" + backend.launch.otlp().get(Protocol.HTTP);
+        time(figures, "import, " + size, command(build, "import", otlp, "" + file));
       }
       timeFile(build, file, "a file of " + size, figures);
     }
   }
 
+  /** The first command of a kind writes an archive of classes, in a folder that it then removes. */
+  private static void awaitClassArchives(MeshspanBackend build, String argument)
+      throws IOException, InterruptedException {
+    var unused = command(build, "findings", argument).run();
+    File cache = build.script().resolveSibling("cli/target/class-data").toFile();
+    Poll.until(
+        "the archives are written",
+        () -> !cache.exists() || cache.listFiles(File::isDirectory).length == 0);
+  }
+
   private static void timeFile(MeshspanBackend build, Path file, String size, Figures figures)
       throws IOException, InterruptedException {
+    awaitClassArchives(build, file.toString());
     for (String name : List.of("lint", "findings", "changes", "diagram")) {
       time(figures, name + ", " + size, command(build, name, file.toString()));
     }
@@ -113,9 +152,15 @@ public final class InterfaceBench implements Callable<Integer> {
       throws IOException, InterruptedException {
     for (String route : new TreeSet<>(AllowedRoutes.QUERIES.get())) {
       if (route.startsWith("/api/") && !route.endsWith("*") && !route.endsWith("/stream")) {
+        String last = route.substring(route.lastIndexOf('/') + 1);
         String path =
-            route.replace(":id", trace).replace(":service", NODE)
-                + PARAMETERS.getOrDefault(route, "");
+            PARAMETERS.entrySet().stream()
+                .filter(it -> last.matches(it.getKey()))
+                .filter(it -> !route.equals("/api/meshspan/calls"))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining("&", route + "?", ""))
+                .replace(":id", trace)
+                .replace(":service", NODE);
         time(
             figures,
             route + ", " + size,
@@ -127,25 +172,24 @@ public final class InterfaceBench implements Callable<Integer> {
     }
   }
 
-  private static void timeTools(String url, String trace, String size, Figures figures)
+  private static void timeTools(String root, String trace, String size, Figures figures)
       throws IOException, InterruptedException {
+    String url = root + "/mcp";
+    String span =
+        JSON.readTree(Http.get(root + "/api/traces/" + trace).body()).findPath("spanID").asText();
     for (JsonNode tool : rpc(url, "tools/list", JSON.createObjectNode()).path("tools")) {
       String name = tool.path("name").asText();
-      Map<String, String> values =
-          Map.of(
-              "name",
-              name.equals("attribute_values") ? "span.raft.term" : NODE,
-              "service",
-              NODE,
-              "trace_id",
-              trace,
-              "query",
-              name.equals("metrics") ? QUERY + " | rate()" : QUERY);
+      ObjectNode values =
+          JSON.createObjectNode()
+              .put("name", name.equals("attribute_values") ? "span.raft.term" : NODE)
+              .put("service", NODE)
+              .put("query", name.equals("metrics") ? QUERY + " | rate()" : QUERY)
+              .put("span_id", span)
+              .put("incident", 1);
+      List.of("trace_id", "first", "second").forEach(it -> values.put(it, trace));
       ObjectNode call = JSON.createObjectNode().put("name", name);
-      ObjectNode arguments = call.putObject("arguments");
-      for (JsonNode required : tool.path("inputSchema").path("required")) {
-        arguments.put(required.asText(), values.getOrDefault(required.asText(), ""));
-      }
+      JsonNode required = tool.path("inputSchema").path("required");
+      call.set("arguments", values.retain(required.valueStream().map(JsonNode::asText).toList()));
       time(
           figures,
           "MCP " + name + ", " + size,

@@ -52,7 +52,7 @@ public final class StartBench implements Callable<Integer> {
 
   private static List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(Files.createDirectories(CLASS_DATA))) {
-      return files.filter(file -> file.toString().endsWith(".jsa")).toList();
+      return files.filter(file -> file.toString().endsWith("-up.jsa")).toList();
     }
   }
 

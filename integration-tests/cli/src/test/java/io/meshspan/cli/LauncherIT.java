@@ -126,32 +126,61 @@ final class LauncherIT {
     }
   }
 
+  /** Returns the folder of the class archives. */
+  private File install() throws IOException {
+    Path lib = Files.createDirectory(folder.resolve("lib"));
+    Files.copy(MeshspanProcess.JAR, lib.resolve("meshspan.jar"));
+    Files.copy(SCRIPT.resolveSibling("meshspan.flags"), lib.resolve("meshspan.flags"));
+    Files.copy(SCRIPT, Files.createDirectory(folder.resolve("bin")).resolve("meshspan"));
+    return folder.resolve("cache/meshspan/class-data").toFile();
+  }
+
+  @Test
+  void aCommandWritesAnArchiveOfItsClassesUnlessItHasFailed() throws Exception {
+    File cache = install();
+    Files.writeString(
+        folder.resolve("spans.json"),
+        """
+        [{"traceId": "00000000000000a1", "id": "00000000000000b1", "name": "get",
+          "timestamp": 1700000000000000, "duration": 5, "localEndpoint": {"serviceName": "shop"}}]
+        """);
+    try (MeshspanProcess typo = installed("findings", "--opne", "spans.json")) {
+      assertThat(typo.awaitEnd()).isEqualTo(2);
+    }
+    await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(cache).isEmptyDirectory());
+
+    assertThat(sourceOfMainClass("findings", "spans.json")).endsWith("meshspan.jar");
+    awaitArchiveIn(cache);
+
+    assertThat(sourceOfMainClass("changes", "spans.json")).contains("shared objects file");
+  }
+
+  private static void awaitArchiveIn(File cache) {
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .untilAsserted(() -> assertThat(cache.list()).singleElement().asString().endsWith(".jsa"));
+  }
+
   @Test
   @Tag("soak")
   void theFirstBackendWritesAnArchiveOfClassesForLaterCommands() throws Exception {
-    Path lib = Files.createDirectory(folder.resolve("lib"));
-    Path jar = Files.copy(MeshspanProcess.JAR, lib.resolve("meshspan.jar"));
-    Files.copy(SCRIPT.resolveSibling("meshspan.flags"), lib.resolve("meshspan.flags"));
-    Files.copy(SCRIPT, Files.createDirectory(folder.resolve("bin")).resolve("meshspan"));
-    File cache = folder.resolve("cache/meshspan/class-data").toFile();
+    File cache = install();
     try (MeshspanProcess up =
         installed("up", "--port-offset", "" + MeshspanProcess.freePortOffset())) {
       up.awaitOut("Press Ctrl-C to stop");
-      await()
-          .atMost(Duration.ofMinutes(2))
-          .untilAsserted(
-              () -> assertThat(cache.list()).singleElement().asString().endsWith(".jsa"));
+      awaitArchiveIn(cache);
     }
 
-    assertThat(sourceOfMainClass()).contains("shared objects file");
-    Files.setLastModifiedTime(jar, FileTime.fromMillis(0)); // as an upgrade may leave it
-    assertThat(sourceOfMainClass()).endsWith("meshspan.jar");
+    assertThat(sourceOfMainClass("config")).contains("shared objects file");
+    // as an upgrade may leave it
+    Files.setLastModifiedTime(folder.resolve("lib/meshspan.jar"), FileTime.fromMillis(0));
+    assertThat(sourceOfMainClass("config")).endsWith("meshspan.jar");
   }
 
-  private String sourceOfMainClass() throws Exception {
-    try (MeshspanProcess version = installed("--version")) {
-      assertThat(version.awaitEnd()).as(version.err()).isZero();
-      assertThat(version.out().lines()).singleElement().asString().contains("0.1.0");
+  private String sourceOfMainClass(String... arguments) throws Exception {
+    try (MeshspanProcess command = installed(arguments)) {
+      assertThat(command.awaitEnd()).as(command.err()).isZero();
+      assertThat(command.out()).doesNotContain("[cds");
     }
     return Files.readAllLines(folder.resolve("classes.log")).stream()
         .filter(line -> line.contains("io.meshspan.cli.MeshspanCli source"))
