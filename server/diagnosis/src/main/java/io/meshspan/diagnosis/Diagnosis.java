@@ -180,7 +180,7 @@ public final class Diagnosis {
 
   /** Processes spans that arrive at {@code now}. */
   public void observe(List<Span> batch, long now) {
-    rules.observe(batch, now);
+    rules.dispatcher().observe(batch, now);
   }
 
   /**

@@ -65,20 +65,16 @@ import io.meshspan.diagnosis.incident.Linker;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
 import io.meshspan.diagnosis.topology.Topology;
-import io.meshspan.diagnosis.topology.contact.ChildSpan;
 import io.meshspan.diagnosis.topology.contact.ContactFinder;
 import io.meshspan.diagnosis.topology.contact.KindInference;
 import io.meshspan.diagnosis.topology.contact.RecentSpans;
-import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.diagnosis.topology.node.Nodes;
 import io.meshspan.diagnosis.vitals.VitalsSnapshot;
 import io.meshspan.model.consumers.GroupLag;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Resource;
 import io.meshspan.store.model.Span;
-import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
@@ -90,7 +86,7 @@ import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Creates all rules, and dispatches spans to them. */
+/** Creates all rules, and evaluates them in order. */
 final class Rules {
   private final Nodes nodes;
   private final RuleSet rules;
@@ -101,7 +97,7 @@ final class Rules {
   private final List<FindingKind> undeclared;
   private final RecentSpans recent = new RecentSpans();
   private final ContactFinder contacts;
-  private final KindInference spanKinds;
+  private final SpanDispatcher dispatcher;
   private final BlindSpots blindSpots;
   private final ElectionTracker groups;
   private final RequestRule requests;
@@ -128,7 +124,7 @@ final class Rules {
     rules = new RuleSet(kinds.spans(), blindSpots.counter(BlindSpot.Reason.FAILURE));
     ofNodes = rules.guard("nodes");
     this.blindSpots = blindSpots;
-    spanKinds =
+    KindInference spanKinds =
         new KindInference(
             span -> rules.handlersOf(span.name()) != null,
             blindSpots.counter(BlindSpot.Reason.WITHOUT_KIND),
@@ -251,6 +247,9 @@ final class Rules {
             views,
             requests.graph(),
             runtime.index());
+    dispatcher =
+        new SpanDispatcher(
+            rules, ofNodes, nodes, spanKinds, recent, contacts, requests, runtime, watchers());
   }
 
   private record Linking(Linker linker) implements Rule {
@@ -305,91 +304,17 @@ final class Rules {
     rules.forEach(rule -> rule.accept(accepted, now), now);
   }
 
-  /** Processes spans that arrive at {@code now}. */
-  public void observe(List<Span> received, long now) {
-    List<Span> batch = LogSpans.without(received);
-    if (batch.size() < received.size()) {
-      received.stream()
-          .filter(LogSpans::isLog)
-          .forEach(log -> ofNodes.run(() -> onLog(log, now), now));
-    }
-    if (batch.isEmpty()) {
-      return;
-    }
-    recent.prefetch(batch);
-    for (Span span : withKinds(batch, now)) {
-      try {
-        observe(services().withRoute(requests.withLoggedException(span)), now);
-      } catch (RuntimeException | Error e) {
-        ofNodes.failed(e, now);
-      }
-    }
-    contacts.joinBatch();
-  }
-
-  /** Logs are no sign of life and create no node, so they cannot begin or end an alert. */
-  private void onLog(Span log, long now) {
-    Optional<Node> node = nodes.senderOf(log.resource());
-    if (log.events().isEmpty()) {
-      node.ifPresent(sender -> runtime.index().addErrorCount(log, sender, now));
-    } else {
-      requests.onLogRecord(log, node);
-    }
-  }
-
-  private List<Span> withKinds(List<Span> batch, long now) {
-    try {
-      return spanKinds.apply(batch, now);
-    } catch (RuntimeException e) {
-      ofNodes.failed(e, now);
-      return batch;
-    }
-  }
-
-  private void observe(Span span, long now) {
-    List<Rule.Handler> handlers = rules.handlersOf(span.name());
-    boolean isTyped = handlers != null;
-    if (isTyped && runtime.takePending(span, now)) {
-      return;
-    }
-    Node node = nodes.add(span, isTyped, isTyped && !handlers.isEmpty(), now);
-    if (node == null) {
-      if (span.name().equals(SpanNames.MESH_WATCHER_STATUS) && nodes.isCurrent(span, now)) {
-        watchers().onStatus(span, now);
-      }
-      return;
-    }
-    node.service().onSpan(span);
-    boolean isHop =
-        isTyped && span.kind() == SpanKind.CONSUMER && span.name().equals(MessageRule.SPAN);
-    boolean sharesId = !isTyped && contacts.sharesId(span, node);
-    if (!sharesId && !node.isWatched()) {
-      recent.add(span, node, isHop ? MessageRule.tag(span) : span.name().hashCode(), isTyped, now);
-    }
-    contacts.add(
-        span,
-        node,
-        isHop ? ChildSpan.Type.HOP : isTyped ? ChildSpan.Type.TYPED : ChildSpan.Type.UNTYPED,
-        sharesId,
-        now);
-    if (!isTyped && span.kind() == SpanKind.SERVER) {
-      handlers = rules.requestHandlers();
-    }
-    if (handlers != null) {
-      pass(span, node, handlers, now);
-    }
-    pass(span, node, rules.handlersOfAll(isTyped), now);
-  }
-
-  private static void pass(Span span, Node node, List<Rule.Handler> handlers, long now) {
-    for (int i = 0; i < handlers.size(); i++) {
-      handlers.get(i).on(span, node, now);
-    }
+  SpanDispatcher dispatcher() {
+    return dispatcher;
   }
 
   /** Records that spans were dropped. Rules then do not report them as missing. */
   public void onSpansSkipped(long now) {
     nodes.onSpansSkipped(now);
+    excuseMissingSpans(now);
+  }
+
+  private void excuseMissingSpans(long now) {
     contacts.onSpansSkipped(now);
     requests.onSpansSkipped(now);
     jobs.onSpansSkipped(now);
@@ -402,10 +327,7 @@ final class Rules {
     recent.forgetRetired(now);
     boolean isWaiting = nodes.nodesInGracePeriod() > 0;
     if (isWaiting) {
-      contacts.onSpansSkipped(now);
-      requests.onSpansSkipped(now);
-      jobs.onSpansSkipped(now);
-      work.onSpansSkipped();
+      excuseMissingSpans(now);
     }
     ofNodes.run(() -> nodes.update(now), now);
     rules.forEach(
