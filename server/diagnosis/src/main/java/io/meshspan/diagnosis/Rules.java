@@ -249,7 +249,15 @@ final class Rules {
             runtime.index());
     dispatcher =
         new SpanDispatcher(
-            rules, ofNodes, nodes, spanKinds, recent, contacts, requests, runtime, watchers());
+            rules,
+            ofNodes,
+            nodes.assigner(),
+            spanKinds,
+            recent,
+            contacts,
+            requests,
+            runtime,
+            watchers());
   }
 
   private record Linking(Linker linker) implements Rule {

@@ -10,7 +10,7 @@ import io.meshspan.diagnosis.topology.contact.ContactFinder;
 import io.meshspan.diagnosis.topology.contact.KindInference;
 import io.meshspan.diagnosis.topology.contact.RecentSpans;
 import io.meshspan.diagnosis.topology.node.Node;
-import io.meshspan.diagnosis.topology.node.Nodes;
+import io.meshspan.diagnosis.topology.node.NodeAssigner;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.store.model.LogSpans;
 import io.meshspan.store.model.Span;
@@ -22,7 +22,7 @@ import java.util.Optional;
 record SpanDispatcher(
     RuleSet rules,
     RuleGuard ofNodes,
-    Nodes nodes,
+    NodeAssigner nodes,
     KindInference spanKinds,
     RecentSpans recent,
     ContactFinder contacts,

@@ -44,7 +44,7 @@ public final class RuntimeRule implements Rule {
         || !Launch.read(SpanFields.of(span)).isPending()) {
       return false;
     }
-    if (nodes.isCurrent(span, now)) {
+    if (nodes.assigner().isCurrent(span, now)) {
       index.addPending(span, now);
     }
     return true;

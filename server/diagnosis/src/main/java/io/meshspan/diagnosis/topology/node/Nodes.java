@@ -1,6 +1,5 @@
 package io.meshspan.diagnosis.topology.node;
 
-import static io.meshspan.diagnosis.support.Times.HOUR;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
@@ -10,22 +9,13 @@ import io.meshspan.diagnosis.finding.FindingReport;
 import io.meshspan.diagnosis.finding.Health;
 import io.meshspan.diagnosis.finding.Sources;
 import io.meshspan.diagnosis.settings.DiagnosisSettings;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.model.consumers.SpanFields;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.SpanNames;
 import io.meshspan.model.replication.ReportSources;
-import io.meshspan.model.runtime.ExitReport;
-import io.meshspan.store.model.Resource;
-import io.meshspan.store.model.Span;
 import io.meshspan.store.node.MeshId;
 import io.meshspan.store.node.NodeKey;
-import io.meshspan.store.node.ProcessIdentity;
-import io.meshspan.store.node.Workload;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tracks all nodes: assigns spans to them and updates their states. */
+/** Tracks all nodes: finds them by name and updates their states. */
 public final class Nodes {
   public static final int MAX_NODES = 10_000;
 
@@ -53,7 +43,7 @@ public final class Nodes {
           SpanNames.RUNTIME_SETTINGS,
           SpanNames.RUNTIME_EXIT);
 
-  private static final int MAX_NAME = 200;
+  static final int MAX_NAME = 200;
 
   /**
    * After an interruption, rules do not wait for nodes with longer gaps. A large cluster always has
@@ -64,28 +54,15 @@ public final class Nodes {
   /** A replica that has left and has no successor after this time was scaled down. */
   private static final long REPLACEMENT = 90 * SECOND;
 
-  /** The registry's spans with this ending report a state, whatever the node's load. */
-  private static final String STATUS = "status";
-
-  private static final String START = SpanNames.MESH_NODE_START;
-  private static final String STOP = SpanNames.MESH_NODE_STOP;
-  private static final Set<String> HEARTBEATS =
-      Set.of(
-          SpanNames.MESH_VIEW,
-          SpanNames.RAFT_STATUS,
-          SpanNames.REPLICATION_STATUS,
-          SpanNames.REPLICATION_RING_STATUS);
-
   private final BlindSpots blindSpots;
   private final NodeIndex directory;
   private final SendingProcesses senders;
   private final Senders expected;
   private final WatchedNodes watched;
   private final AbsenceDetector absences;
-  private final Map<Node, Long> ageOffsets = new HashMap<>();
+  private final NodeAssigner assigner;
   private List<Restart> restarts = List.of();
   private List<Node> withAnomalies = List.of();
-  private long announcedAt = NEVER;
   private long minSilence;
   private int downMembers;
   private int nodesInGracePeriod;
@@ -102,6 +79,7 @@ public final class Nodes {
             settings, directory, blindSpots.counter(BlindSpot.Reason.OTHER_LIMITS));
     this.expected = new Senders(directory, blindSpots.counter(BlindSpot.Reason.TOO_MANY_SERVICES));
     this.absences = new AbsenceDetector(expected);
+    this.assigner = new NodeAssigner(senders, watched, blindSpots);
   }
 
   /**
@@ -117,131 +95,8 @@ public final class Nodes {
         .forEach(directory::remove);
   }
 
-  /**
-   * Records a span and returns its node. Returns null if rules must skip the span, which then
-   * counts as a blind spot.
-   *
-   * @param isRead whether a rule subscribes to spans of its name
-   */
-  public Node add(Span span, boolean isTyped, boolean isRead, long now) {
-    SendingProcess sender = senders.of(span.resource(), now);
-    if (sender.isIgnored) {
-      return skip(BlindSpot.Reason.IGNORED_SERVICES);
-    }
-    String id =
-        isTyped && sender.mayNameNode(isRead) ? Attributes.text(span, ProcessIdentity.NODE_ID) : "";
-    id = !id.isEmpty() && sender.identity.namesOtherNode(id) ? id.strip() : "";
-    ProcessRun run = SendingProcesses.knownRun(sender, id);
-    if (!sender.age.isCurrent(span.endEpochNanos(), now)) {
-      if (run != null) {
-        run.node.add(span, false, now);
-      }
-      return skip(BlindSpot.Reason.OLD_SPANS);
-    }
-    if (run == null) {
-      if (hasLongName(sender.identity.key(id))) {
-        return skip(BlindSpot.Reason.LONG_NAMES);
-      } else if (sender.identity.isWatcher()) {
-        return watched.add(span, sender.identity, sender.identity.key(id), now);
-      }
-      run = senders.addRun(sender, id, span, now);
-      if (isTyped && RUNTIME_SPANS.contains(span.name()) && run.node.isMember()) {
-        // The gap of a restart must end with it. Later, it would look like a freeze.
-        run.node.add(span, true, now);
-      }
-    }
-    Node node = run.node;
-    node.onSpanOf(run);
-    if (sender.age.offset() != 0 || !ageOffsets.isEmpty()) {
-      recordAgeOffset(node, sender.age.offset());
-    }
-    if (isTyped && RUNTIME_SPANS.contains(span.name())) {
-      onRuntime(span, run, now);
-      return node;
-    }
-    run.add(span, now);
-    node.sentBy(sender.identity);
-    node.add(span, true, now);
-    if (isTyped) {
-      onTyped(span, run, now);
-    }
-    return node;
-  }
-
-  /** The node of a process that has sent spans. Records nothing. */
-  public Optional<Node> senderOf(Resource resource) {
-    return senders
-        .find(resource)
-        .map(sender -> SendingProcesses.knownRun(sender, ""))
-        .map(run -> run.node);
-  }
-
-  /** Whether a span that belongs to no node is recent enough for rules, and not ignored. */
-  public boolean isCurrent(Span span, long now) {
-    SendingProcess sender = senders.of(span.resource(), now);
-    return !sender.isIgnored && sender.age.isCurrent(span.endEpochNanos(), now);
-  }
-
-  /** Only a promised status is a sign of life. Rare reports would blur the node's usual gaps. */
-  private static void onRuntime(Span span, ProcessRun run, long now) {
-    SpanFields fields = SpanFields.of(span);
-    Node node = run.node;
-    long period = fields.nanos(AttributeNames.RUNTIME_STATUS_PERIOD);
-    if (period > 0) {
-      run.add(span, now);
-      node.addHeartbeat(span, Math.min(period, HOUR), now);
-    } else if (span.name().equals(SpanNames.RUNTIME_EXIT)
-        && ExitReport.read(span.endEpochNanos(), fields).isFailure()) {
-      // A job or a command may fail without anybody missing it.
-      run.hasFailed =
-          run.process.workload() != Workload.JOB
-              && (node.isMember() || run.hasServed || node.activity().hasPeriod());
-      run.hasStopped |= !run.hasFailed;
-      run.add(span, now);
-      node.add(span, true, now);
-      if (!run.hasFailed && !node.runs().hasSuccessor(run)) {
-        node.lifecycle().onStop(now);
-      }
-    }
-  }
-
-  private Node skip(BlindSpot.Reason reason) {
-    blindSpots.add(reason, 1);
-    return null;
-  }
-
-  private static boolean hasLongName(NodeKey key) {
-    return key.service().length() > MAX_NAME
-        || key.mesh().name().length() > MAX_NAME
-        || key.id().length() > (key.isNamed() ? MAX_NAME : 2 * MAX_NAME);
-  }
-
-  private void recordAgeOffset(Node node, long offset) {
-    if (offset == 0) {
-      ageOffsets.remove(node);
-    } else {
-      ageOffsets.put(node, offset);
-    }
-  }
-
-  private void onTyped(Span span, ProcessRun run, long now) {
-    Node node = run.node;
-    if (HEARTBEATS.contains(span.name())) {
-      node.activity().onHeartbeat();
-    } else if (span.name().endsWith(STATUS)) {
-      node.onStatus();
-    }
-    if (span.name().equals(START)) {
-      senders.restartDetector().onAnnouncedStart(run, span, now);
-      announcedAt = now;
-    } else if (span.name().equals(STOP)) {
-      run.hasStopped = true;
-      if (!node.runs().hasSuccessor(run)) {
-        node.lifecycle().onStop(now);
-      }
-    } else if (!node.hasTypedSpans() && MemberSpans.showsMembership(span.name(), node)) {
-      node.becomeMember(true);
-    }
+  public NodeAssigner assigner() {
+    return assigner;
   }
 
   /** Records that a peer has seen this member leave gracefully. */
@@ -312,7 +167,7 @@ public final class Nodes {
       }
     }
     withAnomalies = quiet.stream().filter(node -> !node.isRetired() && hasAnomaly(node)).toList();
-    ageOffsets.keySet().removeIf(node -> !node.isUp());
+    assigner.ageOffsets.keySet().removeIf(node -> !node.isUp());
   }
 
   private void update(Node node, long now) {
@@ -363,7 +218,7 @@ public final class Nodes {
    * direction.
    */
   public Map<Node, Long> ageOffsets() {
-    return Collections.unmodifiableMap(ageOffsets);
+    return Collections.unmodifiableMap(assigner.ageOffsets);
   }
 
   /** Finds the node that a reporter names: by its id, an alias, or a URI that ends with its id. */
@@ -496,7 +351,7 @@ public final class Nodes {
 
   /** Returns true if a node has just announced its start, and most nodes are still starting. */
   public boolean isForming(long now) {
-    return now - announcedAt < Lifecycle.STARTUP
+    return now - assigner.announcedAt < Lifecycle.STARTUP
         && 2 * all().stream().filter(node -> node.isPastStartup(now)).count()
             < all().stream().filter(Node::isUp).count();
   }
