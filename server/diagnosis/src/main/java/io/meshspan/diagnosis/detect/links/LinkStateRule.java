@@ -138,13 +138,14 @@ public final class LinkStateRule implements Rule {
     } else if (!kind.equals(KindNames.DELAY) && !isRepeatedCut(link, old, reason)) {
       boolean isOpen =
           kind.equals(KindNames.DROP) || reason.equals(EnumValues.MESH_LINK_REASON_TIMED_OUT);
-      peer.onContactFailed(
-          node,
-          new ContactFailure(
-              now,
-              isOpen ? ContactFailure.Cause.NO_ANSWER : ContactFailure.Cause.CLOSED,
-              false,
-              evidence));
+      peer.failures()
+          .add(
+              node,
+              new ContactFailure(
+                  now,
+                  isOpen ? ContactFailure.Cause.NO_ANSWER : ContactFailure.Cause.CLOSED,
+                  false,
+                  evidence));
     }
   }
 

@@ -142,6 +142,7 @@ public final class PartitionRule implements Rule {
       if (!node.failures().isEmpty()) {
 
         node.failures()
+            .byCaller()
             .forEach(
                 (caller, failure) -> {
                   NodePair pair = NodePair.of(node, caller);

@@ -80,7 +80,7 @@ public final class PeerReports implements Rule {
               now, ContactFailure.Cause.UNKNOWN, false, SpanRef.of(span, node.name()));
       nodes
           .find(node, Attributes.text(span, AttributeNames.RAFT_FOLLOWER_ID))
-          .ifPresent(peer -> peer.onContactFailed(node, failure));
+          .ifPresent(peer -> peer.failures().add(node, failure));
     }
   }
 
@@ -97,13 +97,14 @@ public final class PeerReports implements Rule {
   private void on(Event event, Span span, Node node, Node peer, long now) {
     switch (event.name()) {
       case LOST ->
-          peer.onContactFailed(
-              node,
-              new ContactFailure(
-                  now, ContactFailure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
+          peer.failures()
+              .add(
+                  node,
+                  new ContactFailure(
+                      now, ContactFailure.Cause.UNKNOWN, true, SpanRef.of(span, node.name())));
       case LEFT -> nodes.onLeft(peer, now);
       case DISCOVERED -> {
-        if (peer.onReached(node, now)) {
+        if (peer.failures().onReached(node, now)) {
           contacts.onReachedAgain(NodePair.of(node, peer), now);
         }
       }

@@ -215,7 +215,7 @@ public final class AbsenceRule implements Rule {
     if (absence == null || absence.gap != null) {
       absence = begin(node, now);
     }
-    Map<Node, ContactFailure> failures = node.failuresSinceSeen();
+    Map<Node, ContactFailure> failures = node.failures().sinceSeen();
     boolean hasFailed = node.hasFailed(now);
     if (hasFailed) {
       absence.kind = KILL;
@@ -226,7 +226,7 @@ public final class AbsenceRule implements Rule {
     absence.isConfirmedByPeer = node.state() == NodeState.DOWN;
     List<SpanRef> evidence = new ArrayList<>();
     failures.values().forEach(each -> evidence.add(each.span()));
-    node.unansweredCall(now).filter(any -> failures.isEmpty()).ifPresent(evidence::add);
+    node.failures().unansweredCall(now).filter(any -> failures.isEmpty()).ifPresent(evidence::add);
     evidence.addAll(absence.evidence);
     boolean isCorroborated =
         absence.isConfirmedByPeer
@@ -267,7 +267,7 @@ public final class AbsenceRule implements Rule {
     long lastSeenAt = node.activity().lastSeenAt();
     // A member of an idle cluster may have sent its last span hours before it was lost.
     long since =
-        node.failuresSinceSeen().values().stream()
+        node.failures().sinceSeen().values().stream()
             .mapToLong(ContactFailure::at)
             .filter(at -> !node.activity().hasBaseline() || at - lastSeenAt > MINUTE)
             .min()

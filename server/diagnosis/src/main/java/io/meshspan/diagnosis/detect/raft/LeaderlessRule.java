@@ -220,7 +220,7 @@ public final class LeaderlessRule implements Rule {
               last.activity().spanTime(now),
               Sentence.NO_MAJORITY.with(group.name(), down.size(), size, down),
               down.stream()
-                  .flatMap(node -> node.failures().values().stream())
+                  .flatMap(node -> node.failures().byCaller().values().stream())
                   .map(ContactFailure::span)
                   .toList(),
               List.of(RaftGroups.criterionOf(group.id))),

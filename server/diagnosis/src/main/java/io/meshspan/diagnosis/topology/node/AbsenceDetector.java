@@ -67,7 +67,7 @@ final class AbsenceDetector {
     }
     if (!node.hasTypedSpans()) {
       return silence(node, now) > MIN_REPLICA_SILENCE
-          && node.unansweredCall(now).isPresent()
+          && node.failures().unansweredCall(now).isPresent()
           && wouldHaveServed(node);
     }
     Collection<ContactFailure> failures = failuresOf(node);
@@ -91,10 +91,10 @@ final class AbsenceDetector {
    * first would look dead.
    */
   private static Collection<ContactFailure> failuresOf(Node node) {
-    return node.failuresSinceSeen().entrySet().stream()
+    return node.failures().sinceSeen().entrySet().stream()
         .filter(
             each -> {
-              ContactFailure converse = each.getKey().failures().get(node);
+              ContactFailure converse = each.getKey().failures().byCaller().get(node);
               return node.activity().hasBaseline()
                   || converse == null
                   || converse.at() < each.getValue().at() - MUTUAL;

@@ -8,7 +8,6 @@ import io.meshspan.diagnosis.finding.FindingKey;
 import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.support.Times;
-import io.meshspan.model.CappedMap;
 import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.MeshId;
@@ -16,10 +15,8 @@ import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import io.meshspan.store.node.Workload;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -32,8 +29,6 @@ public final class Node {
   /** The most peers that a node is compared with, however large the mesh is. */
   private static final int MAX_PEERS = 32;
 
-  private static final int MAX_FAILURES = 64;
-
   private final int number;
   private final NodeKey key;
   private final MeshId mesh;
@@ -44,7 +39,7 @@ public final class Node {
   private final RequestShare share;
   private final Sampling sampling = new Sampling();
   private final ProcessRuns runs = new ProcessRuns();
-  private final Map<Node, ContactFailure> failures = CappedMap.fifo(MAX_FAILURES);
+  private final ContactFailures failures = new ContactFailures(this);
   private String name;
 
   /** This member and its peers; empty for a replica. */
@@ -310,80 +305,8 @@ public final class Node {
     return workload() == Workload.JOB;
   }
 
-  /**
-   * Records a failed attempt to reach this node. Keeps each caller's first failure with a known
-   * cause since the node's last span.
-   */
-  public void onContactFailed(Node caller, ContactFailure failure) {
-    if (isRetired) {
-      return;
-    }
-    dueAt = NEVER;
-    becomeMember(true);
-    addPeer(caller);
-    failures.merge(caller, failure, this::mostInformative);
-  }
-
-  private ContactFailure mostInformative(ContactFailure old, ContactFailure newer) {
-    if (old.at() <= activity.lastSeenAt()) {
-      return newer;
-    }
-    ContactFailure kept =
-        old.cause() == ContactFailure.Cause.UNKNOWN && !old.isFromFailureDetector() ? newer : old;
-    ContactFailure.Cause cause =
-        old.cause() == ContactFailure.Cause.UNKNOWN ? newer.cause() : old.cause();
-    return new ContactFailure(
-        kept.at(),
-        cause,
-        old.isFromFailureDetector() || newer.isFromFailureDetector(),
-        kept.span());
-  }
-
-  /**
-   * Records that a peer's failure detector sees this node. Returns true if that peer had failed to
-   * reach it.
-   */
-  public boolean onReached(Node caller, long now) {
-    boolean wasMissed = failures.remove(caller) != null;
-    if (wasMissed && state().isMissing() && !activity.hasBaseline()) {
-      activity.onSignOfLife(now);
-    }
-    return wasMissed;
-  }
-
-  /** Removes a failure once both nodes have sent spans a minute after it. */
-  void dropOldFailures() {
-    failures
-        .entrySet()
-        .removeIf(
-            each ->
-                activity.lastSeenAt() > each.getValue().at() + MINUTE
-                    && (each.getKey().isRetired
-                        || each.getKey().activity.lastSeenAt() > each.getValue().at() + MINUTE));
-  }
-
-  /** The latest failed attempts to reach it, by caller. */
-  public Map<Node, ContactFailure> failures() {
+  public ContactFailures failures() {
     return failures;
-  }
-
-  public Map<Node, ContactFailure> failuresSinceSeen() {
-    if (failures.isEmpty()) {
-      return Map.of();
-    }
-    Map<Node, ContactFailure> since = new LinkedHashMap<>(failures);
-    since.values().removeIf(each -> each.at() <= activity.lastSeenAt());
-    return since;
-  }
-
-  /**
-   * Returns a failed call from a client of this node's service, if such calls have failed since the
-   * node's last span.
-   */
-  public Optional<SpanRef> unansweredCall(long now) {
-    return service.callers().stream()
-        .flatMap(caller -> caller.unanswered().after(activity.lastSeenAt(), now).stream())
-        .findFirst();
   }
 
   public NodeState state() {

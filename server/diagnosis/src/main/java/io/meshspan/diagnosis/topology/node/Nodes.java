@@ -172,7 +172,7 @@ public final class Nodes {
 
   private void update(Node node, long now) {
     if (!node.failures().isEmpty()) {
-      node.dropOldFailures();
+      node.failures().dropOld();
     }
     NodeState before = node.state();
     node.lifecycle().update(absences, now);
