@@ -103,7 +103,7 @@ record AlertVerifier(EvidenceIndex index, Nodes nodes, Reporter reporter) {
     List<NodeEvidence> observers = observersOf(alert, symptom, running);
     // The evidence of a process that has ended still belongs to the alert.
     Stream.concat(observers.stream(), observersOf(alert, symptom, all).stream())
-        .forEach(it -> it.onAlert(alert.findingKey(), symptom));
+        .forEach(it -> it.alerts.add(alert.findingKey(), symptom));
     if (observers.stream().anyMatch(it -> it.hasYoung(symptom.id(), now))) {
       return Health.UNKNOWN; // it is back, and too young to be judged
     } else if (is(alert, KindNames.REPEATED_ERRORS)

@@ -63,7 +63,7 @@ final class BlockedPools {
     boolean mayBeIdle =
         !isAtLock
             && from < stall.node().agentStartedAt() + ServiceEvidence.JOINING
-            && !stall.node().isAlerting(KindNames.BLOCKED_THREADS, clue.id());
+            && !stall.node().alerts.contains(KindNames.BLOCKED_THREADS, clue.id());
     if (from == report.lastAt() || mayBeIdle) {
       return Optional.empty();
     }

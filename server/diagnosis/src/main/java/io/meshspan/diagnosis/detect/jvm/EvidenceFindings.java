@@ -130,7 +130,7 @@ final class EvidenceFindings {
         each ->
             each.severity() == Clue.Severity.HINT
                 && (each.lastAt() > each.node().explainedUntil(each) + AFTERMATH
-                    || each.node().isAlerting(each.kind(), each.id())
+                    || each.node().alerts.contains(each.kind(), each.id())
                     || isOpenConsequence(each));
     for (List<Clue> same : groups(service.nodes().stream(), isHint)) {
       FindingKey key = keyOf(same);
@@ -177,10 +177,10 @@ final class EvidenceFindings {
 
   /** The open alerts of this clue's kind that rest on it, or on other evidence of its node. */
   private Stream<FindingKey> alertsOf(Clue clue) {
-    return clue.node().alerts.values().stream()
+    return clue.node().alerts.all().stream()
         .filter(
             it -> it.symptom().id().equals(clue.id()) || clue.node().isNamed(it.symptom().node()))
-        .map(NodeEvidence.Alert::key)
+        .map(NodeAlerts.Alert::key)
         .filter(key -> key.kind().equals(clue.kind()) && reporter.isOpen(key))
         .distinct();
   }
@@ -256,7 +256,7 @@ final class EvidenceFindings {
     List<Criterion> criteria =
         clues.stream()
             .filter(any -> !isHint)
-            .map(each -> each.node().symptomOf(each, key.kind()).toCriterion())
+            .map(each -> each.node().alerts.symptomOf(each, key.kind()).toCriterion())
             .toList();
     reporter.report(
         new Detection(

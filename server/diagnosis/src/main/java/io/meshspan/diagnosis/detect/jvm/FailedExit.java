@@ -106,7 +106,7 @@ record FailedExit(
         isRecent
             && !report.lastError().exceptionType().isEmpty()
             && (failedStarts >= MIN_UNKNOWN_STARTS || node.service().hasServerAway());
-    boolean isAgain = isRecent && node.isAlerting(KindNames.FAILED_START, id());
+    boolean isAgain = isRecent && node.alerts.contains(KindNames.FAILED_START, id());
     if ((isKnown || isProbable || isAgain) && !isSecondCopy()) {
       return Clue.Severity.ALERT;
     }

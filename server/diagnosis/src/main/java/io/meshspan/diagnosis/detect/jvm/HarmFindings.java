@@ -78,7 +78,7 @@ final class HarmFindings {
                 .distinct()
                 .limit(MAX_SPANS)
                 .toList(),
-            clues.stream().map(it -> it.node().symptomOf(it, kind).toCriterion()).toList()),
+            clues.stream().map(it -> it.node().alerts.symptomOf(it, kind).toCriterion()).toList()),
         Symptom.HOLD,
         now);
     reporter.setCheck(key, worst.advice().map(text -> new Note(Note.Type.CHECK, text)));
@@ -106,7 +106,7 @@ final class HarmFindings {
   }
 
   private Optional<FindingKey> alertOf(Clue clue) {
-    return clue.node().alert(kind, clue.id()).map(NodeEvidence.Alert::key);
+    return clue.node().alerts.find(kind, clue.id()).map(NodeAlerts.Alert::key);
   }
 
   /** It may be that of an earlier run of the backend. */

@@ -9,16 +9,13 @@ import io.meshspan.diagnosis.finding.SpanRef;
 import io.meshspan.diagnosis.finding.Subject;
 import io.meshspan.diagnosis.report.Reporter;
 import io.meshspan.diagnosis.report.Symptom;
-import io.meshspan.diagnosis.support.Attributes;
 import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.diagnosis.support.Times;
 import io.meshspan.diagnosis.topology.node.Node;
 import io.meshspan.model.consumers.SpanFields;
 import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.names.EnumValues;
-import io.meshspan.model.names.KindNames;
 import io.meshspan.model.names.SpanNames;
-import io.meshspan.model.runtime.CounterReport;
 import io.meshspan.model.runtime.ExitReport;
 import io.meshspan.model.runtime.Launch;
 import io.meshspan.model.runtime.MessageReport;
@@ -36,7 +33,6 @@ import java.util.stream.Stream;
 
 /** The recent evidence of one node. It outlives the node's processes. Times are the node's. */
 public final class NodeEvidence {
-  private static final int MAX_MESSAGES = 100;
   private static final int MAX_STALLS = 20;
   static final long RETENTION = 15 * MINUTE;
 
@@ -47,21 +43,19 @@ public final class NodeEvidence {
   static final long REFRESH = 4 * SECOND;
 
   /** A clue that is older than this changes only slowly, or with a report. */
-  private static final long YOUNG = 30 * SECOND;
+  static final long YOUNG = 30 * SECOND;
 
   private static final Launch UNKNOWN_LAUNCH = new Launch("", "", false, "");
 
   private final ServiceEvidence service;
-  private final BoundedMap<String, WatchedMessage> messages =
-      newMap(MAX_MESSAGES, each -> each.report().lastAt(), WatchedMessage::importance);
+  final WatchedMessages messages = new WatchedMessages(this);
   private final BoundedMap<String, WatchedStall> stalls =
       newMap(MAX_STALLS, each -> each.report().lastAt(), WatchedStall::importance);
 
   /** Until when an incident accounted for a clue, by the clue's ID. */
   private final Map<String, Long> explainedUntil = new HashMap<>();
 
-  /** The open alerts that its evidence would confirm, also those of a predecessor. */
-  final Map<List<String>, Alert> alerts = new HashMap<>();
+  final NodeAlerts alerts = new NodeAlerts(this);
 
   /** When its agent announced its start. That may have been attached to a running process. */
   long announcedAt = NEVER;
@@ -81,7 +75,6 @@ public final class NodeEvidence {
   private final Subject.OfNode expected;
   private Node node; // null until one of its processes has become a node
   private String pid = "";
-  private boolean reportsMessages;
   private Optional<FailedExit> failedExit = Optional.empty();
   private Launch launch = UNKNOWN_LAUNCH;
   private boolean isServer;
@@ -96,8 +89,6 @@ public final class NodeEvidence {
   private boolean mayAlert;
   private long refreshAfter;
   private long cluesAt = NEVER; // NEVER after a new report
-
-  record Alert(FindingKey key, Symptom symptom) {}
 
   NodeEvidence(ServiceEvidence service, Subject.OfNode expected) {
     this.service = service;
@@ -149,12 +140,10 @@ public final class NodeEvidence {
     SpanRef ref = SpanRef.of(span, name());
     switch (span.name()) {
       case SpanNames.RUNTIME_MESSAGE ->
-          onMessage(
-              MessageReport.read(at, fields),
-              Attributes.text(span, AttributeNames.EXCEPTION_STACKTRACE),
-              ref,
-              !span.links().isEmpty(),
-              reporter);
+          cluesAt =
+              messages.add(MessageReport.read(at, fields), span, ref, lastAt, reporter)
+                  ? NEVER
+                  : cluesAt;
       case SpanNames.RUNTIME_THREAD_STALL, SpanNames.RUNTIME_BUSY_THREAD -> {
         StallReport report = StallReport.read(at, fields);
         WatchedStall stall = new WatchedStall(this, report, report.since(), ref);
@@ -188,41 +177,6 @@ public final class NodeEvidence {
   void addAbandoned(Span request) {
     abandoned = abandoned.plus(Times.bounded(request.endEpochNanos()), SpanRef.of(request, name()));
     refreshAfter = REFRESH;
-  }
-
-  private void onMessage(
-      MessageReport report,
-      String stacktrace,
-      SpanRef span,
-      boolean isWithinSpan,
-      Reporter reporter) {
-    reportsMessages = true;
-    if (report.isRareInformation()) {
-      return; // it is for change reports, and would displace messages that matter here
-    }
-    WatchedMessage earlier = messages.get(report.id());
-    boolean isSameSeries =
-        earlier != null && report.series().since() <= earlier.since() + 5 * SECOND;
-    if (earlier != null && !isSameSeries) {
-      earlier.learn(reporter);
-    }
-    // Only some reports of a message have its stack.
-    boolean isRepeated =
-        earlier != null
-            && stacktrace.isEmpty()
-            && earlier.report().text().equals(report.text())
-            && earlier.report().level().equals(report.level());
-    MessageTraits traits =
-        isRepeated
-            ? earlier.traits()
-            : MessageTraits.of(report, Exhaustion.of(report.text(), stacktrace));
-    WatchedMessage message =
-        WatchedMessage.after(earlier, isSameSeries, this, report, traits, span, isWithinSpan);
-    service.errors.onMessage(message);
-    messages.put(report.id(), message, lastAt);
-    // Another report of an old series changes little more than its count.
-    boolean isOld = isRepeated && report.lastAt() - message.since() > 2 * YOUNG;
-    cluesAt = isOld && message.importance() == 0 ? cluesAt : NEVER;
   }
 
   private void onExit(ExitReport exit, SpanRef span) {
@@ -278,16 +232,8 @@ public final class NodeEvidence {
 
   private List<Clue> freshClues(Reporter reporter, long now) {
     long time = time(now);
-    List<Clue> clues = new ArrayList<>();
-    for (WatchedMessage each : List.copyOf(messages.values())) {
-      if (time - each.report().lastAt() > RETENTION) {
-        each.learn(reporter);
-        messages.remove(each.report().id());
-      } else {
-        clues.add(each.clue(reporter, time));
-      }
-    }
-    if (!reportsMessages) { // otherwise the agent reports the same errors, and filters them
+    List<Clue> clues = new ArrayList<>(messages.clues(reporter, time));
+    if (!messages.areReported()) { // otherwise the agent reports the same errors, and filters them
       clues.addAll(loggedErrors.clues(time));
     }
     stalls.values().removeIf(each -> time - each.report().lastAt() > RETENTION);
@@ -335,47 +281,6 @@ public final class NodeEvidence {
 
   long explainedUntil(Clue clue) {
     return explainedUntil.getOrDefault(clue.id(), NEVER);
-  }
-
-  void onAlert(FindingKey key, Symptom symptom) {
-    alerts.put(List.of(key.kind(), symptom.id()), new Alert(key, symptom));
-  }
-
-  /** The open alert with this evidence. That then needs no duration, and has no excuse. */
-  Optional<Alert> alert(String kind, String id) {
-    return Optional.ofNullable(alerts.isEmpty() ? null : alerts.get(List.of(kind, id)));
-  }
-
-  boolean isAlerting(String kind, String id) {
-    return alert(kind, id).isPresent();
-  }
-
-  /** Describes one of its clues for an alert of this kind, whose first baseline stays. */
-  Symptom symptomOf(Clue clue, String kind) {
-    double baseline = Double.NaN;
-    double level = 0;
-    WatchedMessage message = messages.get(clue.id());
-    if (clue.source() instanceof ExitReport exit) {
-      level = (double) FailedExit.longerRun(exit);
-    } else if (clue.source() instanceof CounterReport counter && counter.state().isEmpty()) {
-      baseline = counter.usual() > 0 ? counter.usual() : 0;
-      level = counter.value();
-    } else if (clue.source() instanceof WorkRate.Fall fall) {
-      baseline = fall.baseline();
-    } else if (message != null && message.traits().exhausted().isEmpty()) {
-      baseline = message.baseline();
-      level = Math.max(message.rate(), message.recentRate());
-    }
-    baseline = alert(kind, clue.id()).map(it -> it.symptom().baseline()).orElse(baseline);
-    boolean needsRequests =
-        switch (kind) {
-          case KindNames.REPEATED_ERRORS, KindNames.DEGRADED_SERVER, KindNames.IMPAIRED_WORK ->
-              hasServedAfter(clue.lastAt() - YOUNG);
-          case KindNames.BLOCKED_THREADS -> hasServedAfter(clue.since() - YOUNG);
-          default -> false;
-        };
-    return new Symptom(
-        name(), clue.id(), service.name(), clue.lastAt(), baseline, level, hasRun(), needsRequests);
   }
 
   /** Stops reporting the failed start of a symptom that needs no alert any more. */
@@ -487,10 +392,6 @@ public final class NodeEvidence {
 
   String launchId() {
     return launch.id();
-  }
-
-  Collection<WatchedMessage> messages() {
-    return messages.values();
   }
 
   Collection<WatchedStall> stalls() {

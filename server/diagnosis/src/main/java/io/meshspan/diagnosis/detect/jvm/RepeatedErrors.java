@@ -118,7 +118,7 @@ final class RepeatedErrors {
     List<HarmFindings.Harm> harms = new ArrayList<>();
     for (NodeEvidence node : service.nodes()) {
       long time = node.time(now);
-      for (WatchedMessage each : node.messages()) {
+      for (WatchedMessage each : node.messages.all()) {
         if (isError(each) && each.goesOn(time) && isHarm(each, all, reporter, time)) {
           harms.add(harmOf(each, reporter, time));
         }

@@ -170,7 +170,7 @@ final class Shortages implements ClueSource {
     long settledAt = node.startedAt() + (severity == Severity.ALERT ? Launch.STARTING : MINUTE);
     long needed = reporter.limits(node.findingKey(KindNames.SCARCE_RESOURCE)).nanos(Limit.FOR);
     boolean lasts =
-        node.isAlerting(KindNames.SCARCE_RESOURCE, report.id())
+        node.alerts.contains(KindNames.SCARCE_RESOURCE, report.id())
             || report.lastAt() - Math.max(entry.mildAt(), settledAt) >= needed;
     boolean isKnown =
         report.use().type().equals("volume")

@@ -188,12 +188,13 @@ record WatchedCounter(
   }
 
   private boolean isAlerting(String kind) {
-    return node.isAlerting(kind, idOf(report));
+    return node.alerts.contains(kind, idOf(report));
   }
 
   /** The agent learns a level after hours or a restart, so the alert keeps its own baseline. */
   boolean goesOnAlerting(String kind) {
-    return node.alert(kind, idOf(report))
+    return node.alerts
+        .find(kind, idOf(report))
         .filter(it -> isAbove(report) && !isAccepted())
         .filter(it -> report.value() > RECOVERED_FACTOR * it.symptom().baseline())
         .isPresent();

@@ -101,7 +101,7 @@ record WatchedMessage(
     if (!traits.exhausted().isEmpty()) {
       // A failed disk has its own rule, which knows the directory. A foretold crash cannot wait.
       boolean isOwn =
-          (time - since() > INTERVAL || (node.isAway() && !node.alerts.isEmpty()))
+          (time - since() > INTERVAL || (node.isAway() && !node.alerts.all().isEmpty()))
               && !node.hadSince(reporter, KindNames.FAILED_DISK, since());
       // A job that fails every few minutes is one fault.
       boolean lasts =
@@ -307,7 +307,8 @@ record WatchedMessage(
 
   /** Whether an open alert rests on it, and it has not fallen back to its rate before that. */
   boolean goesOnAlerting(String kind) {
-    return node.alert(kind, report.id())
+    return node.alerts
+        .find(kind, report.id())
         .filter(it -> recentRate >= 2 * it.symptom().baseline())
         .filter(any -> recentRate >= node.service().acceptedUpTo(report.id()))
         .isPresent();

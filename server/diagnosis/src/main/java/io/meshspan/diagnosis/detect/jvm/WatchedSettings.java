@@ -191,7 +191,7 @@ final class WatchedSettings implements ClueSource {
     boolean hasLasted = time > since + CALM && (isCalm || (isSetByHand && !mayBeRollout(name)));
     boolean isOld = isFromWatcher && isCalm && all().allMatch(it -> it.changes.get(name) == null);
     boolean isAlerting =
-        node.isAlerting(KindNames.DIFFERENT_SETTING, name + "=" + difference.value());
+        node.alerts.contains(KindNames.DIFFERENT_SETTING, name + "=" + difference.value());
     if (node.isServer() && !difference.isExpected() && (hasLasted || isOld || isAlerting)) {
       hints.add(name); // it stays one while a peer restarts
     }

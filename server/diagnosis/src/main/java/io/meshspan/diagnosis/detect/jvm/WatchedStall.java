@@ -163,7 +163,7 @@ record WatchedStall(NodeEvidence node, StallReport report, long since, SpanRef s
   }
 
   private boolean isAlerting(String kind) {
-    return node.isAlerting(kind, id());
+    return node.alerts.contains(kind, id());
   }
 
   private Clue clue(String kind, Strength strength, Clue.Severity severity, boolean mayCause) {

@@ -80,7 +80,7 @@ final class WeakSigns {
       return;
     }
     for (NodeEvidence node : service.nodes()) {
-      node.messages().stream()
+      node.messages.all().stream()
           .filter(it -> service.errors.isSign(it, all, reporter, node.time(now)))
           .forEach(it -> signs.add(it.clue(reporter, node.time(now))));
     }
@@ -199,7 +199,7 @@ final class WeakSigns {
   }
 
   private static boolean isAlerting(Clue sign) {
-    return sign.node().isAlerting(KIND, sign.id());
+    return sign.node().alerts.contains(KIND, sign.id());
   }
 
   private static List<Harm> harmsOf(Set<Clue> paired, Reporter reporter) {
@@ -217,7 +217,7 @@ final class WeakSigns {
     Sentence joined =
         first.source() instanceof MessageReport ? Sentence.AFTER_QUOTE : Sentence.BOTH;
     Optional<FindingReport> open =
-        first.node().alert(KIND, first.id()).flatMap(it -> reporter.find(it.key()));
+        first.node().alerts.find(KIND, first.id()).flatMap(it -> reporter.find(it.key()));
     return groups.stream()
         .filter(same -> !same.get(0).kind().equals(first.kind()))
         .min(Comparator.comparing(same -> same.get(0).weight().strength()))

@@ -107,7 +107,8 @@ final class WorkRate {
     double kept =
         fall != null
             ? fall.baseline
-            : node.alert(KindNames.IMPAIRED_WORK, attribute)
+            : node.alerts
+                .find(KindNames.IMPAIRED_WORK, attribute)
                 .map(it -> it.symptom().baseline())
                 .orElse(0.0);
     if (isLow && (fall == null || from - lowAt > 3 * INTERVAL)) {
