@@ -263,14 +263,14 @@ public final class Diagnosis {
 
   /** The latest findings, oldest first. */
   public List<Finding> findings() {
-    return log.findings();
+    return log.history().findings();
   }
 
   /**
    * The latest withdrawn findings. {@link #restore} and {@link #adopt} take them among the others.
    */
   public List<Finding> withdrawn() {
-    return log.withdrawn();
+    return log.history().withdrawn();
   }
 
   /** Computes the coverage. Takes time proportional to the number of nodes. */

@@ -41,7 +41,7 @@ final class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              ".*\\.diagnosis\\.(finding\\.(Finding|FindingLog|CauseLinks)|(incident|explain)\\..*)");
+              ".*\\.diagnosis\\.(finding\\.(Finding|FindingLog|FindingHistory|CauseLinks)|(incident|explain)\\..*)");
 
   @ArchTest
   static final ArchRule findingsKnowNoOtherStep =

@@ -105,7 +105,12 @@ final class MaintenanceTest {
         }
         linker.link(now);
         var unused = log.flush(now);
-        check(log.findings(), now, silenced, "seed " + seed + ", history " + history, cases);
+        check(
+            log.history().findings(),
+            now,
+            silenced,
+            "seed " + seed + ", history " + history,
+            cases);
       }
     }
     assertThat(cases).containsExactlyInAnyOrder("named", "expected", "unexpected", "unrelated");

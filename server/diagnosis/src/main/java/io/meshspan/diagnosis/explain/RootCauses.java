@@ -93,7 +93,7 @@ public final class RootCauses implements Rule {
   /** What explained a root no longer holds once the linker has found a cause of that finding. */
   @Override
   public void evaluate(long now) {
-    established.keySet().removeIf(key -> log.latest(key).isEmpty());
+    established.keySet().removeIf(key -> log.history().latest(key).isEmpty());
     for (Finding each : log.open().toList()) {
       if (presentOf(each).filter(it -> it.isOfRoot && each.cause().isPresent()).isPresent()) {
         retract(each.report().findingKey());

@@ -1,25 +1,21 @@
 package io.meshspan.diagnosis.finding;
 
+import static io.meshspan.diagnosis.finding.FindingHistory.keyOf;
 import static io.meshspan.diagnosis.support.Times.MINUTE;
 import static io.meshspan.diagnosis.support.Times.NEVER;
 import static io.meshspan.diagnosis.support.Times.SECOND;
 
 import io.meshspan.diagnosis.finding.FindingState.Event;
 import io.meshspan.diagnosis.finding.Sources.Source;
-import io.meshspan.diagnosis.support.BoundedMap;
 import io.meshspan.model.names.KindNames;
 import io.meshspan.store.node.MeshId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,46 +36,22 @@ public final class FindingLog {
   /** Rules trust a node's last status for up to 35 s. */
   private static final long MAX_ECHO = 45 * SECOND;
 
-  private static final int MAX_FINDINGS = 1_000;
-
-  private static final int MAX_PAST_ALERTS = 20_000;
-
-  private static final int MAX_WITHDRAWN = 200;
-
-  /** Crashes that follow each other within this time belong to one incident. */
-  private static final long CRASH_LOOP = 5 * MINUTE;
-
   private final Runnable onFolded;
   private final Runnable onDropped;
   private final RecentChanges changes;
   private final Overflow overflow = new Overflow();
-  private final Map<Long, Finding> all = new LinkedHashMap<>();
+  private final FindingHistory history = new FindingHistory();
+  private final CauseLinks links = history.links();
+  private final ReopenedIncidents reopened = new ReopenedIncidents(history, this::endOf);
   private final Map<FindingKey, Verification> open = new HashMap<>();
 
   /** The keys of {@link #open}. Each rule asks for its kinds in each evaluation. */
   private final Map<String, Set<FindingKey>> openByKind = new HashMap<>();
 
-  private final Map<FindingKey, Long> latestIds = new HashMap<>();
-  private final Set<Long> updated = new LinkedHashSet<>();
-  private final List<Finding> withdrawn = new ArrayList<>();
-  private final List<Finding> pastWithdrawn = new ArrayList<>();
-
-  /** When a merged finding began according to this backend's rules, by id. */
-  private final Map<Long, Long> ownSince = new HashMap<>();
-
-  /** The earlier occurrence of each finding that has reopened an incident in this evaluation. */
-  private final Map<Long, Finding> recurred = new HashMap<>();
-
-  /** Until when alerts lasted that were dropped, evicted, or followed by another finding. */
-  private final BoundedMap<FindingKey, Long> pastAlerts =
-      new BoundedMap<>(MAX_PAST_ALERTS, until -> until, () -> {});
-
-  private final CauseLinks links = new CauseLinks(all, this::put);
   private final Quotas quotas = new Quotas();
   private Sources sources = (report, now) -> Optional.empty();
   private Function<FindingKey, Priority> priorities = any -> Priority.DEFAULT;
 
-  private long lastId;
   private long suspendedAt = NEVER;
   private long sourcesAt = NEVER;
 
@@ -108,14 +80,8 @@ public final class FindingLog {
   /** Adds the findings of an earlier run. Their rules must verify the open ones. */
   public void restore(List<Finding> stored, long savedAt, long now) {
     for (Finding each : stored) {
-      lastId = Math.max(lastId, each.id());
-      if (each.isWithdrawn()) {
-        pastWithdrawn.add(each);
-        continue;
-      }
-      all.put(each.id(), each);
-      latestIds.put(keyOf(each), each.id());
-      if (each.isOpen()) {
+      history.restore(each);
+      if (!each.isWithdrawn() && each.isOpen()) {
         putOpen(keyOf(each), Verification.restored(each, savedAt, now));
       }
     }
@@ -127,17 +93,10 @@ public final class FindingLog {
    * @param evaluatedAt when that backend last evaluated its rules
    */
   public void adopt(List<Finding> published, long evaluatedAt, long now) {
-    FindingMerger merger = new FindingMerger(published, findings(), evaluatedAt);
+    FindingMerger merger = new FindingMerger(published, history.findings(), evaluatedAt);
     Map<FindingKey, Verification> confirmed = Map.copyOf(open);
-    all.clear();
     confirmed.keySet().forEach(this::removeOpen);
-    links.forgetNewAlerts();
-    latestIds.clear();
-    updated.clear();
-    withdrawn.clear();
-    pastWithdrawn.clear();
-    ownSince.clear();
-    lastId = 0;
+    history.clear();
     restore(merger.findings(), Math.min(evaluatedAt, now), now);
     open.replaceAll(
         (key, restored) -> {
@@ -145,22 +104,12 @@ public final class FindingLog {
           own.id = restored.id;
           return own;
         });
-    ownSince.putAll(merger.ownSince());
-    updated.addAll(merger.addedIds());
-    merger.addedIds().forEach(links::onChanged);
-  }
-
-  private boolean beganAt(Finding finding, long since) {
-    return finding.report().since() == since || Objects.equals(ownSince.get(finding.id()), since);
+    history.onMerged(merger);
   }
 
   /** Stops the timers of findings while spans are delayed, since rules cannot answer. */
   public void suspendTimers(long now) {
     suspendedAt = now;
-  }
-
-  private static FindingKey keyOf(Finding finding) {
-    return finding.report().findingKey().stable();
   }
 
   /**
@@ -172,10 +121,11 @@ public final class FindingLog {
   public void report(FindingReport report, long lastSeen, long hold, long now) {
     FindingKey key = report.findingKey().stable();
     findOpen(key) // a process that pauses has been restarted
-        .filter(each -> isPauseAfterCrash(report, each))
+        .filter(each -> reopened.isPauseAfterCrash(report, each))
         .ifPresent(each -> apply(each, Event.HEALTHY, endOf(each), ""));
     Verification known = open.get(key);
-    if (known == null && latest(key).filter(it -> isEcho(report, lastSeen, it, now)).isPresent()) {
+    if (known == null
+        && history.latest(key).filter(it -> isEcho(report, lastSeen, it, now)).isPresent()) {
       return;
     }
     if (known == null && !makeRoomFor(report)) {
@@ -184,12 +134,12 @@ public final class FindingLog {
     }
     overflow.remove(key);
     Optional<Finding> earlier =
-        known != null ? Optional.of(all.get(known.id)) : continued(report, lastSeen);
+        known != null ? Optional.of(history.get(known.id)) : continued(report, lastSeen);
     long id = earlier.map(each -> update(each, report)).orElseGet(() -> add(report, now));
     Verification verification = known != null ? known : new Verification(id);
     verification.onReport(lastSeen, hold, now);
     if (!verification.isSourceSilent()) {
-      apply(all.get(id), Event.FAULTY, now, "");
+      apply(history.get(id), Event.FAULTY, now, "");
     }
     putOpen(key, verification);
     if (!report.isHint() && earlier.map(each -> each.report().isHint()).orElse(true)) {
@@ -215,7 +165,7 @@ public final class FindingLog {
         (wasSilent ? finding.after(Event.UNKNOWN, finding.report().since(), "") : finding)
             .after(event, at, by);
     if (!next.state().equals(finding.state())) {
-      put(next);
+      history.put(next);
       if (!next.isOpen()) {
         removeOpen(keyOf(next));
       }
@@ -225,7 +175,7 @@ public final class FindingLog {
   private void putOpen(FindingKey key, Verification verification) {
     open.put(key, verification);
     openByKind.computeIfAbsent(key.kind(), any -> new HashSet<>()).add(key);
-    quotas.put(claimOf(verification.id, all.get(verification.id).report()));
+    quotas.put(claimOf(verification.id, history.get(verification.id).report()));
   }
 
   private void removeOpen(FindingKey key) {
@@ -242,7 +192,7 @@ public final class FindingLog {
 
   /** A displaced finding is withdrawn, since an end would say that its fault is over. */
   private boolean makeRoomFor(FindingReport report) {
-    Quotas.Claim claim = claimOf(lastId + 1, report);
+    Quotas.Claim claim = claimOf(history.nextId(), report);
     if (quotas.hasRoomFor(claim)) {
       return true;
     }
@@ -257,7 +207,7 @@ public final class FindingLog {
 
   /** Has a summary alert for a finding that a limit keeps from opening. Drops a hint. */
   public void fold(FindingReport report, long lastSeen, long expiresAt) {
-    rememberAlert(report, Math.max(lastSeen, report.since() + 1));
+    history.rememberAlert(report, Math.max(lastSeen, report.since() + 1));
     if (!report.isHint() && priorities.apply(report.findingKey()) != Priority.MUTED) {
       overflow.add(report, lastSeen, expiresAt);
       onFolded.run();
@@ -266,113 +216,40 @@ public final class FindingLog {
     }
   }
 
-  private void rememberAlert(FindingReport report, long until) {
-    FindingKey key = report.findingKey().stable();
-    if (!report.isHint() && !hasPastAlertSince(key, until)) {
-      pastAlerts.remove(key);
-      var unused = pastAlerts.getOrAdd(key, any -> until, until);
-    }
-  }
-
-  private boolean hasPastAlertSince(FindingKey key, long since) {
-    Long until = pastAlerts.get(key);
-    return until != null && until > since;
-  }
-
   /**
    * Returns the ended finding that this report reopens, if any. That is one that a late span ended
    * after this fault began. An absence is reopened only by a report with the same start, because
    * the node did come back.
    */
   private Optional<Finding> continued(FindingReport report, long lastSeen) {
-    return latest(report.findingKey())
+    return history
+        .latest(report.findingKey())
         .filter(
             each ->
                 report.findingKey().isAbsence()
-                    ? beganAt(each, report.since())
+                    ? history.beganAt(each, report.since())
                     : each.until().orElse(0) > Math.max(report.since(), lastSeen - HOLD));
   }
 
-  /** Returns the latest finding with this key, with its end and its cause. */
-  public Optional<Finding> latest(FindingKey findingKey) {
-    return Optional.ofNullable(latestIds.get(findingKey.stable())).map(all::get);
-  }
-
   private long add(FindingReport report, long now) {
-    long id = ++lastId;
-    Optional<Finding> earlier = latest(report.findingKey()).filter(it -> isSameFault(it, report));
-    earlier.ifPresent(each -> recurred.put(id, each));
-    long incident = earlier.map(Finding::incident).orElse(id);
-    latest(report.findingKey())
-        .ifPresent(each -> rememberAlert(each.report(), each.until().orElse(now)));
-    latestIds.put(report.findingKey().stable(), id);
-    List<Change> before = changes.before(report);
-    put(new Finding(id, report, now, FindingState.FIRING, incident, OptionalLong.empty(), before));
-    if (all.size() > MAX_FINDINGS) {
-      Quotas.toEvict(all.values()).ifPresent(this::evict);
-    }
-    return id;
-  }
-
-  private boolean isSameFault(Finding earlier, FindingReport report) {
-    boolean isCrashLoop = earlier.report().kind().equals(KindNames.KILL);
-    return earlier.cause().isEmpty()
-        && !isPauseAfterCrash(report, earlier)
-        && earlier.until().orElse(0) > report.since() - (isCrashLoop ? CRASH_LOOP : MINUTE);
-  }
-
-  /** Both have one key, since either may explain a silence. But they are different faults. */
-  private boolean isPauseAfterCrash(FindingReport report, Finding earlier) {
-    return report.kind().equals(KindNames.PAUSE)
-        && earlier.report().kind().equals(KindNames.KILL)
-        && report.since() > Math.max(endOf(earlier), earlier.report().since() + SECOND);
-  }
-
-  /** The same symptom may have another culprit, which is known only after the explainer has run. */
-  private void separateIfUnrelated(long id, Finding earlier) {
-    Finding later = all.get(id);
-    if (later == null || later.incident() != earlier.incident() || keyOf(later).isAbsence()) {
-      return;
-    }
-    Finding root = links.rootOf(later);
-    if (root.equals(later)
-        ? !later.culprits().containsAll(earlier.culprits())
-        : root.report().since() > endOf(earlier)) {
-      links.unlink(root);
-    }
+    long incident = reopened.incidentOf(history.nextId(), report);
+    return history.add(report, incident, changes.before(report), now);
   }
 
   private long update(Finding finding, FindingReport report) {
     FindingReport old = finding.report();
     FindingReport merged = report.after(old);
-    all.put(finding.id(), finding.reportedAs(merged));
+    history.setReport(finding, merged);
     if (!old.findingKey().equals(merged.findingKey()) || old.confidence() != merged.confidence()) {
-      put(all.get(finding.id()));
+      history.put(history.get(finding.id()));
       if (finding.cause().isEmpty()
-          && all.values().stream()
+          && history.findings().stream()
               .filter(each -> each.incident() == finding.incident() && each.id() != finding.id())
-              .anyMatch(each -> isPauseAfterCrash(merged, each))) {
+              .anyMatch(each -> reopened.isPauseAfterCrash(merged, each))) {
         links.unlink(finding); // its silence had looked like the next crash
       }
     }
     return finding.id();
-  }
-
-  private void evict(Finding ended) {
-    rememberAlert(ended.report(), endOf(ended));
-    remove(ended);
-  }
-
-  private void remove(Finding finding) {
-    all.remove(finding.id());
-    ownSince.remove(finding.id());
-    latestIds.remove(keyOf(finding), finding.id());
-  }
-
-  private void put(Finding finding) {
-    all.put(finding.id(), finding);
-    updated.add(finding.id());
-    links.onChanged(finding.id());
   }
 
   /** Lets the next report with the wide key continue an open finding, which so keeps its alert. */
@@ -380,10 +257,7 @@ public final class FindingLog {
     Verification known = open.get(narrow);
     if (known != null && !isOpen(wide)) {
       removeOpen(narrow);
-      latestIds.remove(narrow);
-      latestIds.put(wide, known.id);
-      Finding finding = all.get(known.id);
-      put(finding.reportedAs(finding.report().about(wide)));
+      history.widen(known.id, narrow, wide);
       putOpen(wide, known);
     }
   }
@@ -395,7 +269,7 @@ public final class FindingLog {
     }
     Verification verification = open.get(findingKey.stable());
     if (verification != null) {
-      Finding finding = all.get(verification.id);
+      Finding finding = history.get(verification.id);
       verification
           .onAnswer(health, finding, now)
           .ifPresent(step -> apply(finding, step.event(), step.at(), ""));
@@ -416,11 +290,11 @@ public final class FindingLog {
 
   /** The findings about services that this one has affected. */
   public List<FindingKey> affectedBy(FindingKey findingKey) {
-    long id = latestIds.getOrDefault(findingKey.stable(), -1L);
+    long id = history.latestId(findingKey);
     return open()
         .filter(each -> keyOf(each).isOnlyAffected())
         .filter(each -> each.cause().orElse(0) == id)
-        .map(FindingLog::keyOf)
+        .map(FindingHistory::keyOf)
         .toList();
   }
 
@@ -437,19 +311,15 @@ public final class FindingLog {
    */
   public void withdraw(FindingKey findingKey, long since) {
     overflow.remove(findingKey);
-    latest(findingKey).filter(each -> beganAt(each, since)).ifPresent(this::withdraw);
+    history
+        .latest(findingKey)
+        .filter(each -> history.beganAt(each, since))
+        .ifPresent(this::withdraw);
   }
 
   private void withdraw(Finding finding) {
     removeOpen(keyOf(finding));
-    remove(finding);
-    Finding disproved = finding.after(Event.DISPROVED, NEVER, "");
-    withdrawn.add(disproved);
-    pastWithdrawn.add(disproved);
-    if (pastWithdrawn.size() > MAX_WITHDRAWN) {
-      pastWithdrawn.remove(pastWithdrawn.get(0).id() == lastId ? 1 : 0);
-    }
-    links.release(finding.id());
+    history.withdraw(finding);
   }
 
   public boolean isOpen(FindingKey findingKey) {
@@ -458,7 +328,7 @@ public final class FindingLog {
 
   /** The open findings. */
   public Stream<Finding> open() {
-    return open.values().stream().map(each -> all.get(each.id));
+    return open.values().stream().map(each -> history.get(each.id));
   }
 
   /** Returns the open findings of some kinds, without the summaries of folded alerts. */
@@ -467,7 +337,7 @@ public final class FindingLog {
     openByKind.forEach(
         (kind, keys) -> {
           if (isKind.test(kind) || kind.equals(KindNames.SILENT)) { // the key of any absence
-            keys.forEach(key -> found.add(all.get(open.get(key).id)));
+            keys.forEach(key -> found.add(history.get(open.get(key).id)));
           }
         });
     return found.isEmpty()
@@ -492,16 +362,8 @@ public final class FindingLog {
     return findOpen(findingKey).map(Finding::report);
   }
 
-  /** Whether an alert with this key lasted beyond this time, even if a quota dropped it. */
-  public boolean hasAlertedSince(FindingKey findingKey, long since) {
-    return hasPastAlertSince(findingKey.stable(), since)
-        || latest(findingKey)
-            .filter(each -> !each.report().isHint() && each.until().orElse(Long.MAX_VALUE) > since)
-            .isPresent();
-  }
-
   public Optional<Finding> findOpen(FindingKey findingKey) {
-    return Optional.ofNullable(open.get(findingKey.stable())).map(each -> all.get(each.id));
+    return Optional.ofNullable(open.get(findingKey.stable())).map(each -> history.get(each.id));
   }
 
   /** Replaces the notes of some types of a finding, if it is open. Its cause stays. */
@@ -515,9 +377,11 @@ public final class FindingLog {
   }
 
   private void write(FindingKey key, Predicate<Note.Type> isReplaced, List<Note> notes) {
-    findOpen(key)
-        .ifPresent(
-            each -> all.put(each.id(), each.reportedAs(each.report().with(isReplaced, notes))));
+    findOpen(key).ifPresent(each -> history.setReport(each, each.report().with(isReplaced, notes)));
+  }
+
+  public FindingHistory history() {
+    return history;
   }
 
   public CauseLinks links() {
@@ -541,7 +405,7 @@ public final class FindingLog {
     changes.add(entry);
     open()
         .filter(each -> entry.rankFor(each.report()) > 0)
-        .forEach(each -> put(each.after(changes.before(each.report()))));
+        .forEach(each -> history.put(each.after(changes.before(each.report()))));
   }
 
   /**
@@ -551,8 +415,7 @@ public final class FindingLog {
    *     incident
    */
   public List<Finding> flush(long now) {
-    recurred.forEach(this::separateIfUnrelated);
-    recurred.clear();
+    reopened.separateUnrelated();
     overflow.summaries(now).forEach(it -> report(it.report(), it.lastSeen(), 5 * SECOND, now));
     if (suspendedAt != NEVER && Math.abs(now - suspendedAt) > HOLD) {
       suspendedAt = NEVER; // the rules have had time to report again
@@ -561,15 +424,7 @@ public final class FindingLog {
     sourcesAt = areSourcesDue ? now : sourcesAt;
     open().toList().forEach(each -> onTime(each, areSourcesDue, now));
     links.forgetNewAlerts();
-    if (updated.isEmpty() && withdrawn.isEmpty()) {
-      return List.of();
-    }
-    List<Finding> changed =
-        Stream.concat(withdrawn.stream(), updated.stream().filter(all::containsKey).map(all::get))
-            .toList();
-    updated.clear();
-    withdrawn.clear();
-    return changed;
+    return history.takeChanged();
   }
 
   private void onTime(Finding finding, boolean isSourceDue, long now) {
@@ -584,22 +439,12 @@ public final class FindingLog {
     } else if (suspendedAt == NEVER || verification.isSourceSilent()) {
       verification
           .onTime(finding, now)
-          .ifPresent(step -> apply(all.get(finding.id()), step.event(), step.at(), ""));
+          .ifPresent(step -> apply(history.get(finding.id()), step.event(), step.at(), ""));
     }
   }
 
   /** When a finding's fault ended or was last seen. */
   public long endOf(Finding finding) {
     return finding.until().orElseGet(() -> open.get(keyOf(finding)).lastSeen);
-  }
-
-  /** The latest withdrawn findings. They keep their links working, and their ids from reuse. */
-  public List<Finding> withdrawn() {
-    return List.copyOf(pastWithdrawn);
-  }
-
-  /** All findings, oldest first. */
-  public List<Finding> findings() {
-    return List.copyOf(all.values());
   }
 }

@@ -67,8 +67,8 @@ public final class Linker {
   public void link(long now) {
     Set<Long> changed = new HashSet<>(links.takeChanged());
     topology
-        .update(key -> log.latest(key).isPresent())
-        .forEach(key -> log.latest(key).ifPresent(each -> changed.add(each.id())));
+        .update(key -> log.history().latest(key).isPresent())
+        .forEach(key -> log.history().latest(key).ifPresent(each -> changed.add(each.id())));
     Set<Long> changedCauses = Set.copyOf(changed);
     changed.addAll(unsettled);
     unsettled.clear();
@@ -76,8 +76,8 @@ public final class Linker {
       return;
     }
 
-    log.findings().forEach(this::release);
-    List<Finding> all = log.findings();
+    log.history().findings().forEach(this::release);
+    List<Finding> all = log.history().findings();
     List<Finding> changedOnes = all.stream().filter(each -> changed.contains(each.id())).toList();
     // Of two findings that can explain each other, the first in this order becomes the consequence.
     Comparator<Finding> upstreamFirst =
@@ -195,7 +195,8 @@ public final class Linker {
       return Optional.empty();
     }
     if (topology.isTraced(cause.report().findingKey(), effect.report().findingKey())) {
-      return log.latest(cause.report().findingKey())
+      return log.history()
+          .latest(cause.report().findingKey())
           .filter(latest -> latest.id() == cause.id() && effect.isOpen())
           .map(latest -> new Link(latest, Route.TRACED, false));
     }

@@ -149,7 +149,7 @@ public final class Reporter {
 
   /** The findings that an operator has accepted, also in an earlier run of the backend. */
   public List<FindingReport> accepted() {
-    return log.findings().stream()
+    return log.history().findings().stream()
         .filter(each -> each.state().phase() == FindingState.Phase.ACCEPTED)
         .map(Finding::report)
         .toList();
@@ -181,7 +181,8 @@ public final class Reporter {
   private Optional<FindingReport> reportOf(Detection detection, long hold, long now) {
     FindingKey findingKey = detection.findingKey();
     if (settings.ignoredKinds().contains(findingKey.kind())) {
-      log.latest(findingKey) // it may have been reported with another kind
+      log.history()
+          .latest(findingKey) // it may have been reported with another kind
           .filter(each -> !settings.ignoredKinds().contains(each.report().kind()))
           .ifPresent(each -> log.withdraw(findingKey, detection.since()));
       return Optional.empty();
@@ -254,12 +255,15 @@ public final class Reporter {
 
   /** Whether a finding with this key is open, or has lasted until this time. */
   public boolean hasLastedUntil(FindingKey findingKey, long time) {
-    return log.latest(findingKey).filter(each -> each.until().orElse(time) >= time).isPresent();
+    return log.history()
+        .latest(findingKey)
+        .filter(each -> each.until().orElse(time) >= time)
+        .isPresent();
   }
 
   /** Whether the linker has found a cause of this finding that is still open. */
   public boolean hasOpenCause(FindingKey findingKey) {
-    return log.latest(findingKey).stream()
+    return log.history().latest(findingKey).stream()
         .flatMap(it -> log.links().chainOf(it).skip(1))
         .anyMatch(Finding::isOpen);
   }

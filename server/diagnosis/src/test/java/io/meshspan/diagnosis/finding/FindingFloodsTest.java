@@ -51,7 +51,7 @@ final class FindingFloodsTest {
   void aFloodShutsOutNoOtherFindingAlsoAfterARestore(
       int meshes, Confidence ofFlood, String mesh, String kind, Confidence confidence) {
     flood(meshes, ofFlood);
-    List<Finding> stored = log.findings();
+    List<Finding> stored = log.history().findings();
     assertThat(log.isOpen(report(key(mesh, kind, "important"), confidence))).isTrue();
 
     log = newLog();
@@ -90,18 +90,21 @@ final class FindingFloodsTest {
           report(key("m0", "empty-group", "g" + i), confidence), Health.recovered(now, now), now);
     }
 
-    assertThat(log.latest(alert)).isPresent();
-    assertThat(log.findings()).hasSize(1_000);
+    assertThat(log.history().latest(alert)).isPresent();
+    assertThat(log.history().findings()).hasSize(1_000);
   }
 
   @Test
   void onlyDroppedAlertsAreCountedAndRemembered() {
-    assertThat(flood(1, Confidence.POSSIBLE)).noneMatch(key -> log.hasAlertedSince(key, 0));
+    assertThat(flood(1, Confidence.POSSIBLE))
+        .noneMatch(key -> log.history().hasAlertedSince(key, 0));
     assertThat(dropped).isZero();
 
-    assertThat(flood(1, Confidence.LIKELY)).allMatch(key -> log.hasAlertedSince(key, now));
+    assertThat(flood(1, Confidence.LIKELY))
+        .allMatch(key -> log.history().hasAlertedSince(key, now));
     assertThat(log.open()).hasSize(600 - dropped);
-    assertThat(log.hasAlertedSince(key("m0", "empty-group", "g599"), now + SECOND)).isFalse();
+    assertThat(log.history().hasAlertedSince(key("m0", "empty-group", "g599"), now + SECOND))
+        .isFalse();
   }
 
   @Test
@@ -114,7 +117,7 @@ final class FindingFloodsTest {
     assertThat(log.flush(now))
         .filteredOn(Finding::isWithdrawn)
         .singleElement()
-        .matches(each -> log.hasAlertedSince(each.report().findingKey(), now));
+        .matches(each -> log.history().hasAlertedSince(each.report().findingKey(), now));
   }
 
   @Test
@@ -125,7 +128,7 @@ final class FindingFloodsTest {
 
     report(key, Confidence.POSSIBLE);
 
-    assertThat(log.hasAlertedSince(key, 100 * SECOND)).isTrue();
+    assertThat(log.history().hasAlertedSince(key, 100 * SECOND)).isTrue();
   }
 
   @Test
@@ -136,10 +139,10 @@ final class FindingFloodsTest {
 
     log.links()
         .link(
-            log.latest(effect).orElseThrow(),
-            log.latest(report(cause, Confidence.LIKELY)).orElseThrow());
+            log.history().latest(effect).orElseThrow(),
+            log.history().latest(report(cause, Confidence.LIKELY)).orElseThrow());
 
-    assertThat(log.findings()).extracting(Finding::incident).containsExactly(2L, 2L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsExactly(2L, 2L);
   }
 
   @ParameterizedTest
@@ -164,12 +167,14 @@ final class FindingFloodsTest {
     flood(1, Confidence.LIKELY);
     var unused = log.flush(now);
     List<Finding> stored =
-        log.findings().stream().map(each -> FindingJson.read(FindingJson.write(each))).toList();
+        log.history().findings().stream()
+            .map(each -> FindingJson.read(FindingJson.write(each)))
+            .toList();
     log = newLog();
     log.restore(stored, now, now);
     List<FindingKey> keys = flood(1, Confidence.LIKELY);
     unused = log.flush(now);
-    assertThat(log.findings()).hasSize(451);
+    assertThat(log.history().findings()).hasSize(451);
 
     keys.forEach(key -> log.answer(key, Health.recovered(now, now), now));
     unused = log.flush(now + 10 * SECOND);

@@ -36,7 +36,7 @@ final class FindingLogTest {
     report("partition", 104, 108);
 
     assertThat(log.flush(108 * SECOND))
-        .isEqualTo(log.findings())
+        .isEqualTo(log.history().findings())
         .singleElement()
         .matches(each -> each.isOpen() && each.report().since() == 100 * SECOND);
   }
@@ -48,7 +48,7 @@ final class FindingLogTest {
     log.answer(findingKey(kind), Health.recovered(105 * SECOND, 105 * SECOND), 105 * SECOND);
     report(kind, since, 110);
 
-    assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 1L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsExactly(1L, 1L);
   }
 
   @ParameterizedTest

@@ -48,7 +48,7 @@ final class FindingStateTest {
   }
 
   private Finding finding() {
-    return log.latest(KEY).orElseThrow();
+    return log.history().latest(KEY).orElseThrow();
   }
 
   private void restart() {
@@ -117,7 +117,7 @@ final class FindingStateTest {
 
   @Test
   void aStandbyThatSawOnlyAHintOrAPartOfTheFaultDoesNotResolveIt() {
-    List<Finding> published = log.findings();
+    List<Finding> published = log.history().findings();
     for (FindingReport own :
         List.of(report(Confidence.POSSIBLE, ROUTE), report(Confidence.LIKELY))) {
       log = newLog();

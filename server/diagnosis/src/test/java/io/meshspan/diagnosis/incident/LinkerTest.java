@@ -68,14 +68,17 @@ final class LinkerTest {
   }
 
   private List<FindingKey> roots() {
-    return log.findings().stream()
+    return log.history().findings().stream()
         .filter(each -> each.cause().isEmpty())
         .map(each -> each.report().findingKey())
         .toList();
   }
 
   private Optional<FindingKey> causeOf(FindingKey key) {
-    return log.latest(key).flatMap(log.links()::causeOf).map(each -> each.report().findingKey());
+    return log.history()
+        .latest(key)
+        .flatMap(log.links()::causeOf)
+        .map(each -> each.report().findingKey());
   }
 
   private FindingKey clientOf(String broker, String kind) {
@@ -90,7 +93,7 @@ final class LinkerTest {
     FindingKey disk = find(on("a", "hung-disk"), 105, 120);
 
     assertThat(roots()).containsExactly(disk);
-    assertThat(log.findings()).extracting(Finding::incident).containsOnly(1L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsOnly(1L);
   }
 
   @Test
@@ -207,7 +210,7 @@ final class LinkerTest {
     find(message, Confidence.VERY_LIKELY, 101, 120);
 
     assertThat(roots()).containsExactly(message);
-    assertThat(log.findings()).extracting(Finding::incident).containsOnly(1L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsOnly(1L);
   }
 
   @Test
@@ -224,7 +227,7 @@ final class LinkerTest {
     linker.link(107 * SECOND);
 
     assertThat(roots()).containsExactly(slow);
-    assertThat(log.findings()).extracting(Finding::incident).containsOnly(1L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsOnly(1L);
   }
 
   @Test
@@ -289,7 +292,7 @@ final class LinkerTest {
     ongoing.remove(1);
     find(on("a", "pause"), 590, 598);
 
-    assertThat(log.findings())
+    assertThat(log.history().findings())
         .extracting(
             it -> it.report().kind() + " " + it.report().since() / SECOND, Finding::incident)
         .containsExactly(
@@ -312,14 +315,14 @@ final class LinkerTest {
         List.of(find(on("a", "kill"), 100, 103), find(on("b", "kill"), 100, 103));
     FindingKey harm = find(onCluster("no-leader"), 101, 108);
     FindingKey first = roots().get(0);
-    long incident = log.findings().get(0).incident();
+    long incident = log.history().findings().get(0).incident();
     end(first, 150);
     end(harm, 152);
 
     IntStream.range(153, 200).forEach(this::evaluate);
 
     assertThat(roots()).singleElement().isIn(voters).isNotEqualTo(first);
-    assertThat(log.findings()).extracting(Finding::incident).containsOnly(incident);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsOnly(incident);
   }
 
   @Test
@@ -331,6 +334,6 @@ final class LinkerTest {
     find(harm, 141, 145);
 
     assertThat(causeOf(harm)).contains(crash);
-    assertThat(log.findings()).extracting(Finding::incident).containsExactly(1L, 2L, 2L);
+    assertThat(log.history().findings()).extracting(Finding::incident).containsExactly(1L, 2L, 2L);
   }
 }

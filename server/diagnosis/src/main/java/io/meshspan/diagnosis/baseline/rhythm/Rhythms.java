@@ -51,7 +51,7 @@ public final class Rhythms {
             stable.kind(),
             stable.subjects().stream().map(Subject::text).toList(),
             detail);
-    return new Rhythm(this, key, since -> log.hasAlertedSince(finding, since));
+    return new Rhythm(this, key, since -> log.history().hasAlertedSince(finding, since));
   }
 
   List<Occurrence> get(Key key) {
