@@ -20,6 +20,7 @@ import io.meshspan.store.node.NodeKey;
 import io.meshspan.store.node.ProcessIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -229,6 +230,13 @@ final class ChangeScan {
   /** Keeps the order of the groups' first items. */
   static <T, K> Map<K, List<T>> grouped(Stream<T> all, Function<T, K> key) {
     return all.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /** Returns null if there are none. */
+  static <T> T mostCommon(List<T> all, Function<T, Object> key) {
+    Map<Object, Long> counts =
+        all.stream().collect(Collectors.groupingBy(key, Collectors.counting()));
+    return all.stream().max(Comparator.comparing(it -> counts.get(key.apply(it)))).orElse(null);
   }
 
   /** Names the nodes. Call it once all are known. */

@@ -1,33 +1,22 @@
 package io.meshspan.query.changes;
 
-import io.meshspan.model.consumers.SpanFields;
-import io.meshspan.model.names.AttributeNames;
 import io.meshspan.model.requests.SpanOutcome;
-import io.meshspan.model.requests.StatusCodes;
 import io.meshspan.model.runtime.Amounts;
 import io.meshspan.model.runtime.CodeNames;
-import io.meshspan.query.analysis.SelfTime;
 import io.meshspan.query.changes.Change.Chart;
 import io.meshspan.query.changes.ChangeScan.Source;
 import io.meshspan.query.changes.Examples.Choice;
 import io.meshspan.query.changes.Examples.Example;
-import io.meshspan.query.runtime.RuntimeScan;
-import io.meshspan.store.model.LogSpans;
-import io.meshspan.store.model.Span;
 import io.meshspan.store.model.SpanKind;
 import io.meshspan.store.node.CallTarget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,13 +35,6 @@ final class OperationChanges {
   private static final double NOTICEABLE = 0.075;
 
   private static final double MUCH_SLOWER = 10;
-
-  /** An activity explains a slow operation if it takes this share of the time. */
-  private static final double MIN_ACTIVITY_SHARE = 0.2;
-
-  /** Why a shift's spans fail or are slow, and an example. Equal keys are the same reason. */
-  private record Reason(
-      String key, String error, String text, Optional<Example> example, String stack) {}
 
   private final ChangeScan scan;
   private final Window window;
@@ -116,8 +98,12 @@ final class OperationChanges {
 
   private void report() {
     Map<Shift, List<Shift>> followers = ChangeScan.grouped(choices.keySet().stream(), this::rootOf);
-    Map<Shift, Reason> reasons =
-        followers.keySet().stream().collect(Collectors.toMap(it -> it, this::reasonOf));
+    Map<Shift, ShiftReason> reasons =
+        followers.keySet().stream()
+            .collect(
+                Collectors.toMap(
+                    it -> it,
+                    it -> ShiftReason.of(it, choices.get(it).shifted, scan.declarations)));
     Map<Object, List<Shift>> alike =
         ChangeScan.grouped(
             followers.keySet().stream().sorted(Comparator.comparingLong(this::onset)),
@@ -131,7 +117,7 @@ final class OperationChanges {
   }
 
   /** Equal for the shifts that are one line. A protocol's spans differ in their peers. */
-  private List<Object> sameAs(Shift shift, Reason reason) {
+  private List<Object> sameAs(Shift shift, ShiftReason reason) {
     Operation.Key key = shift.operation.key;
     if (!scan.declarations.isTyped(key.name())) {
       return List.of(
@@ -155,16 +141,12 @@ final class OperationChanges {
       path.add(next);
       List<Example> examples = choices.get(next).shifted;
       List<Shift> origins = examples.stream().flatMap(each -> each.origin().stream()).toList();
-      next = 3 * origins.size() > 2 * examples.size() ? mostCommon(origins, each -> each) : null;
+      next =
+          3 * origins.size() > 2 * examples.size()
+              ? ChangeScan.mostCommon(origins, each -> each)
+              : null;
     }
     return path.get(path.size() - 1);
-  }
-
-  /** Returns null if there are none. */
-  private static <T> T mostCommon(List<T> all, Function<T, Object> key) {
-    Map<Object, Long> counts =
-        all.stream().collect(Collectors.groupingBy(key, Collectors.counting()));
-    return all.stream().max(Comparator.comparing(it -> counts.get(key.apply(it)))).orElse(null);
   }
 
   private long onset(Shift shift) {
@@ -187,7 +169,7 @@ final class OperationChanges {
             : earlier < shift.stretch.from() ? window.timeOf(earlier) : own;
   }
 
-  private void report(List<Shift> same, Reason reason, List<Shift> followers) {
+  private void report(List<Shift> same, ShiftReason reason, List<Shift> followers) {
     Shift shift = same.get(0);
     Choice choice = choices.get(shift);
     String contrast =
@@ -299,7 +281,7 @@ final class OperationChanges {
             });
   }
 
-  private double weightOf(Shift shift, Reason reason) {
+  private double weightOf(Shift shift, ShiftReason reason) {
     double size =
         shift.type == ChangeType.FAILING
             ? shift.stretch.sum(shift.errors())
@@ -433,84 +415,5 @@ final class OperationChanges {
           window.chart("ms on average", i -> 1000 * series.seconds[i] / series.spans[i]);
       default -> window.rateChart("spans", series.spans);
     };
-  }
-
-  private Reason reasonOf(Shift shift) {
-    List<Example> examples = choices.get(shift).shifted;
-    Reason none = new Reason("", "", "", Optional.empty(), "");
-    if (examples.isEmpty()) {
-      return none;
-    }
-    return switch (shift.type) {
-      case FAILING -> mostCommon(examples.stream().map(this::errorOf).toList(), Reason::key);
-      case SLOWER, DIFFERS, NEW -> activityOf(examples).orElse(none);
-      default -> none;
-    };
-  }
-
-  private Reason errorOf(Example example) {
-    Span span = example.span();
-    SpanFields fields = SpanFields.of(span);
-    Optional<SpanFields> thrown =
-        span.events().stream()
-            .filter(each -> each.name().equals(LogSpans.EXCEPTION_EVENT))
-            .map(each -> SpanFields.of(each.attributes()))
-            .filter(each -> each.text(LogSpans.SEVERITY).isEmpty()) // see Change.logText
-            .reduce((first, last) -> last);
-    String exception = thrown.map(Words::exception).orElse("");
-    String message = CodeNames.line(span.status().message(), 160);
-    int status = StatusCodes.http(fields);
-    String code = StatusCodes.rpc(fields);
-    String error =
-        Stream.of(
-                status > 0 ? "HTTP " + status : "",
-                code.isEmpty() ? "" : "RPC status " + code,
-                exception.isEmpty() && status == 0 && code.isEmpty()
-                    ? CodeNames.ofClass(fields.text(StatusCodes.ERROR_TYPE)).replace("_OTHER", "")
-                    : "",
-                exception.isEmpty() ? message : exception)
-            .filter(each -> !each.isEmpty())
-            .collect(Collectors.joining(", "));
-    String details = scan.declarations.describe(span.name(), List.of(fields));
-    return new Reason(
-        Words.masked(error),
-        error,
-        (span.durationNanos() >= Window.SECOND / 2
-                ? ", after " + Words.duration(span.durationNanos())
-                : "")
-            + (details.isEmpty() ? "" : " (" + details + ")"),
-        Optional.of(example),
-        thrown.map(it -> RuntimeScan.stack(it, AttributeNames.EXCEPTION_STACKTRACE)).orElse(""));
-  }
-
-  private static Optional<Reason> activityOf(List<Example> examples) {
-    Map<String, Double> shares = new TreeMap<>(Comparator.reverseOrder());
-    Map<String, Reason> reasons = new HashMap<>();
-    double selfShare = 0;
-    for (Example example : examples) {
-      double whole = (double) Math.max(1, example.span().durationNanos()) * examples.size();
-      selfShare += (double) example.self().selfNanos() / whole;
-      for (SelfTime.Part part : example.self().parts()) {
-        shares.merge(part.label(), (double) part.durationNanos() / whole, Double::sum);
-        String text =
-            part.samples().stream()
-                .findFirst()
-                .map(it -> Words.activity(it.activity()))
-                .orElse(part.label());
-        reasons.merge(
-            part.label(),
-            new Reason(part.label(), "", text, Optional.of(example), part.stack().orElse("")),
-            BinaryOperator.maxBy(Comparator.comparingInt(it -> it.text().length())));
-      }
-    }
-    String top = shares.keySet().stream().max(Comparator.comparing(shares::get)).orElse("");
-    if (shares.getOrDefault(top, 0.0) >= MIN_ACTIVITY_SHARE) {
-      Reason it = reasons.get(top);
-      String share = ", " + Amounts.percent(Math.min(1, shares.get(top))) + " of the time ";
-      return Optional.of(new Reason(top, "", share + it.text(), it.example(), it.stack()));
-    }
-    String self = ", " + Amounts.percent(selfShare) + " self time";
-    return Optional.of(new Reason("", "", self, Optional.empty(), ""))
-        .filter(any -> examples.stream().anyMatch(it -> it.children() > 0));
   }
 }
