@@ -50,7 +50,7 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
     Optional<List<SpanRollup>> minutes =
         firstMinute <= lastMinute ? stored.apply(segment) : Optional.empty();
     if (minutes.isEmpty()) {
-      segment.rollUp(new TimeRange(from, last), fromSpans);
+      segment.rollups().rollUp(new TimeRange(from, last), fromSpans);
       return;
     }
     for (SpanRollup rollup : minutes.get()) {
@@ -60,11 +60,11 @@ record RollupScan(TimeRange range, Consumer<SpanRollup> precomputed, SpanRollups
     }
     long endBefore = firstMinute * SpanRollup.MINUTE_NANOS;
     if (!coversStart && endBefore >= from) {
-      segment.rollUp(new TimeRange(from, endBefore), fromSpans);
+      segment.rollups().rollUp(new TimeRange(from, endBefore), fromSpans);
     }
     long startAfter = (lastMinute + 1) * SpanRollup.MINUTE_NANOS + 1;
     if (!coversEnd && startAfter <= last) {
-      segment.rollUp(new TimeRange(startAfter, last), fromSpans);
+      segment.rollups().rollUp(new TimeRange(startAfter, last), fromSpans);
     }
   }
 }

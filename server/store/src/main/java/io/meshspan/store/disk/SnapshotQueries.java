@@ -230,7 +230,7 @@ abstract class SnapshotQueries implements SpanStore {
       SpanRollups others = SpanRollups.upTo(maxSize + 1);
       BooleanSupplier isWithinLimit = () -> stored.size() + others.size() <= maxSize;
       new RollupScan(range, stored::add, others)
-          .run(lease.snapshot(), Segment::rollups, isWithinLimit);
+          .run(lease.snapshot(), it -> it.rollups().stored(), isWithinLimit);
       if (!isWithinLimit.getAsBoolean()) {
         return Optional.empty();
       }
@@ -243,7 +243,8 @@ abstract class SnapshotQueries implements SpanStore {
   public List<SpanRollup> rollupsByService(TimeRange range, Predicate<String> names) {
     try (SnapshotLease lease = lease()) {
       SpanRollups sums = SpanRollups.byService(names);
-      new RollupScan(range, sums::add, sums).run(lease.snapshot(), Segment::rollups, () -> true);
+      new RollupScan(range, sums::add, sums)
+          .run(lease.snapshot(), it -> it.rollups().stored(), () -> true);
       return sums.toList();
     }
   }
@@ -254,7 +255,7 @@ abstract class SnapshotQueries implements SpanStore {
       List<SpanRollup> all = new ArrayList<>();
       SpanRollups others = SpanRollups.byName();
       new RollupScan(range, all::add, others)
-          .run(lease.snapshot(), Segment::rollupsByName, () -> true);
+          .run(lease.snapshot(), it -> it.rollups().byName(), () -> true);
       all.addAll(others.toList());
       Map<String, Boolean> isAccepted = new HashMap<>();
       all.removeIf(each -> !isAccepted.computeIfAbsent(each.name(), names::test));

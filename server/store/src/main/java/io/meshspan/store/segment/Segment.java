@@ -5,8 +5,6 @@ import io.meshspan.store.IncomingLink;
 import io.meshspan.store.Operation;
 import io.meshspan.store.SpanObserver;
 import io.meshspan.store.SpanProjection;
-import io.meshspan.store.SpanRollup;
-import io.meshspan.store.SpanRollups;
 import io.meshspan.store.TimeRange;
 import io.meshspan.store.TraceFilter;
 import io.meshspan.store.TraceVisitor;
@@ -56,7 +54,7 @@ public final class Segment implements TraceSource {
   private final Optional<TimeRange> starts;
   private final TracePartIndex parts;
   private final TraceIdBloomFilter linkTargets;
-  private final NameRollups nameRollups = new NameRollups();
+  private final RollupReader rollups;
   private final CorruptionDetector corruptionDetector = new CorruptionDetector(this);
   private final DeflateCodec codec = new DeflateCodec();
   private final BitSet verified = new BitSet();
@@ -65,7 +63,7 @@ public final class Segment implements TraceSource {
   private final HiddenRows hidden = new HiddenRows();
   private final SoftCache<BlockRange, CallAggregator> callCache = new SoftCache<>(hidden::version);
   private volatile ShapeCounts.Source shapeCounts = shapes -> Optional.empty();
-  private volatile VisibleShapes visibleShapes = new VisibleShapes(-1, new BitSet());
+  private final VisibleShapes visibleShapes = new VisibleShapes(this);
 
   private Segment(Path path, long number, ByteBuffer bytes, ByteBuffer[] sections) {
     this.path = path;
@@ -88,6 +86,7 @@ public final class Segment implements TraceSource {
     int afterBlocks = index.entries().stream().mapToInt(BlockIndex.Entry::filterLength).sum();
     this.linkTargets =
         new TraceIdBloomFilter(filters.slice(afterBlocks, filters.limit() - afterBlocks));
+    this.rollups = new RollupReader(this, sections[SegmentFormat.ROLLUPS], hidden, codec);
   }
 
   /**
@@ -329,10 +328,6 @@ public final class Segment implements TraceSource {
     }
   }
 
-  private void forEachBlock(Predicate<BlockBounds> bounds, Consumer<Block> action) {
-    corruptionDetector.run(() -> blocks(bounds).forEach(action));
-  }
-
   @Override
   public void hide(TraceId id, BitSet spans) {
     int from = 0;
@@ -421,36 +416,13 @@ public final class Segment implements TraceSource {
   public Set<ServiceOperation> operations() {
     Set<ServiceOperation> all = new HashSet<>();
     for (SpanShape shape :
-        hidden.count() == 0 ? allShapes() : corruptionDetector.get(this::visibleShapes)) {
+        hidden.count() == 0 ? allShapes() : corruptionDetector.get(visibleShapes::get)) {
       all.add(
           new ServiceOperation(
               shape.resource().service(), new Operation(shape.name(), shape.kind())));
     }
     return all;
   }
-
-  private List<SpanShape> visibleShapes() {
-    VisibleShapes visible = visibleShapes;
-    if (visible.version() != hidden.version()) {
-      visible = new VisibleShapes(hidden.version(), new BitSet());
-      for (Block block : blocks(bounds -> true)) {
-        long[] shapes = block.numbers(Section.SHAPES);
-        BitSet skipped = hidden.of(block);
-        for (int row = 0; row < shapes.length; row++) {
-          if (!skipped.get(row)) {
-            visible
-                .numbers()
-                .set(Objects.checkIndex((int) shapes[row], block.tables().shapes().size()));
-          }
-        }
-      }
-      visibleShapes = visible;
-    }
-    return visible.numbers().stream().mapToObj(tables().shapes()::get).toList();
-  }
-
-  /** The shapes of the visible rows, for one version of {@link HiddenRows}. */
-  private record VisibleShapes(long version, BitSet numbers) {}
 
   public record ServiceOperation(String service, Operation operation) {}
 
@@ -459,43 +431,7 @@ public final class Segment implements TraceSource {
     return corruptionDetector.get(() -> LinkScan.run(this, parts, linkTargets, ids));
   }
 
-  /** The stored rollups; empty if there were too many to store, or if some spans are hidden. */
-  public Optional<List<SpanRollup>> rollups() {
-    return hidden.count() > 0
-        ? Optional.empty()
-        : corruptionDetector.shared(
-            "sums",
-            () ->
-                SegmentRollups.read(
-                    sections[SegmentFormat.ROLLUPS], index.spans(), tables().strings(), codec));
-  }
-
-  Optional<List<SpanRollup>> storedRollupsByName() {
-    return corruptionDetector.shared(
-        "sums",
-        () ->
-            SegmentRollups.readByName(
-                sections[SegmentFormat.ROLLUPS], index.spans(), tables().strings(), codec));
-  }
-
-  /** Like {@link #rollups}, but grouped by name and status only, and cached. */
-  public Optional<List<SpanRollup>> rollupsByName() {
-    return hidden.count() > 0 ? Optional.empty() : Optional.of(nameRollups.of(this));
-  }
-
-  /** Aggregates the spans that start in the range, by reading their blocks. */
-  public void rollUp(TimeRange range, SpanRollups into) {
-    forEachBlock(
-        bounds -> bounds.overlaps(range),
-        block -> {
-          long[] rowStarts = block.starts();
-          long[] durations = block.numbers(Section.DURATIONS);
-          BitSet skipped = hidden.of(block);
-          for (int row = 0; row < rowStarts.length; row++) {
-            if (range.contains(rowStarts[row]) && !skipped.get(row)) {
-              into.add(block.shape(row).rollupKey(), rowStarts[row], Math.max(0, durations[row]));
-            }
-          }
-        });
+  public RollupReader rollups() {
+    return rollups;
   }
 }

@@ -79,8 +79,8 @@ final class SegmentFuzzTest extends FuzzTarget {
           },
           segment -> {
             segment.operations();
-            segment.rollups();
-            segment.starts().ifPresent(range -> segment.rollUp(range, new SpanRollups()));
+            segment.rollups().stored();
+            segment.starts().ifPresent(range -> segment.rollups().rollUp(range, new SpanRollups()));
           });
 
   private final List<SegmentParts> segments = new ArrayList<>();

@@ -31,7 +31,7 @@ final class SegmentVersionsTest {
 
   @Test
   void aMinuteIncludesItsEndAndNotItsStart() throws Exception {
-    List<SpanRollup> rollups = ofVersion(SegmentFormat.VERSION).rollups().orElseThrow();
+    List<SpanRollup> rollups = ofVersion(SegmentFormat.VERSION).rollups().stored().orElseThrow();
     assertThat(rollups).extracting(SpanRollup::epochMinute).containsExactly(0L);
   }
 
