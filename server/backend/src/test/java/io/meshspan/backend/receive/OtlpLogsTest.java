@@ -2,6 +2,12 @@ package io.meshspan.backend.receive;
 
 import static io.meshspan.backend.SentSpans.entry;
 import static io.meshspan.backend.SentSpans.text;
+import static io.meshspan.backend.receive.SentLogs.DEBUG;
+import static io.meshspan.backend.receive.SentLogs.ERROR;
+import static io.meshspan.backend.receive.SentLogs.INFO;
+import static io.meshspan.backend.receive.SentLogs.WARN;
+import static io.meshspan.backend.receive.SentLogs.json;
+import static io.meshspan.backend.receive.SentLogs.request;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
@@ -15,20 +21,7 @@ import io.meshspan.backend.GrpcClient;
 import io.meshspan.backend.SentSpans;
 import io.meshspan.backend.access.Right;
 import io.meshspan.backend.access.TokenAccess;
-import io.meshspan.backend.receive.ingest.ReceiveLimits;
-import io.meshspan.backend.receive.ingest.RejectedMessageException;
-import io.meshspan.backend.receive.logs.LogIngest;
-import io.meshspan.backend.receive.otlp.DiscardedMetrics;
-import io.meshspan.backend.receive.otlp.OtlpDecoder;
-import io.meshspan.backend.receive.otlp.OtlpLogsDecoder;
-import io.meshspan.backend.receive.otlp.SignalDecoder;
-import io.meshspan.diagnosis.support.Attributes;
-import io.meshspan.store.SpanStore;
 import io.meshspan.store.clickhouse.TestClickHouse;
-import io.meshspan.store.memory.MemoryStore;
-import io.meshspan.store.memory.StoreLimits;
-import io.meshspan.store.model.Attribute;
-import io.meshspan.store.model.LogSpans;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
@@ -41,14 +34,9 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,15 +44,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class OtlpLogsTest {
-  private static final int DEBUG = 5;
-  private static final int INFO = 9;
-  private static final int WARN = 13;
-  private static final int ERROR = 17;
   private static final String PROTOBUF = "application/x-protobuf";
 
-  private final long second = Instant.now().getEpochSecond() - 600;
-  private final long start = second * 1_000_000_000L;
-  private final String range = "&start=" + (second - 120) + "&end=" + (second + 120);
+  private final SentLogs sent = new SentLogs();
+  private final String range = "&start=" + (sent.second - 120) + "&end=" + (sent.second + 120);
   private Backend backend;
   private Client client;
 
@@ -113,7 +96,9 @@ final class OtlpLogsTest {
         request(
             "shop",
             List.of(
-                log(WARN, "Low stock"), log(INFO, "Hello"), log(ERROR, "Unsampled").setFlags(2)));
+                sent.log(WARN, "Low stock"),
+                sent.log(INFO, "Hello"),
+                sent.log(ERROR, "Unsampled").setFlags(2)));
     for (int attempt = 0; attempt < 2; attempt++) {
       assertThat(
               post(
@@ -127,10 +112,11 @@ final class OtlpLogsTest {
           .isEmpty();
     }
     assertThat(client.get("/api/traces/" + SentSpans.TRACE).statusCode()).isEqualTo(404);
-    send(span());
-    export(request("shop", List.of(exception(DEBUG, "").setTimeUnixNano(start + 2_000))));
+    send(sent.span());
+    export(request("shop", List.of(sent.exception(DEBUG, "").setTimeUnixNano(sent.start + 2_000))));
     export(
-        request("without-spans", List.of(log(ERROR, "Orphan").setTraceId(SentSpans.bytes(7, 7)))));
+        request(
+            "without-spans", List.of(sent.log(ERROR, "Orphan").setTraceId(SentSpans.bytes(7, 7)))));
   }
 
   private void assertEventsAndNoSpans() {
@@ -177,20 +163,20 @@ final class OtlpLogsTest {
   @Test
   void warningsOverTheLimitAreCountedAndLeaveRoomForTheException() throws Exception {
     start(BackendConfig.onFreePorts());
-    send(span());
+    send(sent.span());
     String stack =
         "Outer"
             + "\n\tat a.B.c(B.java)".repeat(2_000)
             + "\nCaused by: Root"
             + "\n\tat d".repeat(5_000);
 
-    var response = export(request("shop", Collections.nCopies(60, log(WARN, "Again"))));
+    var response = export(request("shop", Collections.nCopies(60, sent.log(WARN, "Again"))));
     export(
         request(
             "shop",
             List.of(
-                log(INFO, "Hello"),
-                exception(ERROR, "Failed")
+                sent.log(INFO, "Hello"),
+                sent.exception(ERROR, "Failed")
                     .addAttributes(entry("exception.stacktrace", text(stack))))));
 
     assertThat(response.getPartialSuccess().getRejectedLogRecords()).isEqualTo(10);
@@ -205,16 +191,16 @@ final class OtlpLogsTest {
   @Test
   void anExceptionThatIsAlsoASpanEventAppearsOnce() throws Exception {
     start(BackendConfig.onFreePorts());
-    LogRecord.Builder logged = exception(ERROR, "Failed");
+    LogRecord.Builder logged = sent.exception(ERROR, "Failed");
     send(
-        span()
+        sent.span()
             .addEvents(
                 Span.Event.newBuilder()
                     .setName("exception")
-                    .setTimeUnixNano(start)
+                    .setTimeUnixNano(sent.start)
                     .addAllAttributes(logged.getAttributesList())));
 
-    export(request("shop", List.of(logged, exception(ERROR, ""))));
+    export(request("shop", List.of(logged, sent.exception(ERROR, ""))));
 
     assertThat(eventNames()).containsExactly("exception", "log");
   }
@@ -223,8 +209,8 @@ final class OtlpLogsTest {
   void recordsOfAnSdkThatNeverSetsFlagsMayPrecedeTheirSpan() throws Exception {
     start(BackendConfig.onFreePorts());
 
-    export(request("shop", List.of(log(ERROR, "Failed").setFlags(0))));
-    send(span());
+    export(request("shop", List.of(sent.log(ERROR, "Failed").setFlags(0))));
+    send(sent.span());
 
     assertThat(eventNames()).containsExactly("log");
   }
@@ -232,15 +218,15 @@ final class OtlpLogsTest {
   @Test
   void anSdkThatSetsFlagsNeedsAKnownTraceForARecordWithout() throws Exception {
     start(BackendConfig.onFreePorts());
-    send(span());
+    send(sent.span());
 
     export(
         request(
             "shop",
             List.of(
-                log(ERROR, "Sampled").setTraceId(SentSpans.bytes(7, 7)),
-                log(ERROR, "Unsampled").setTraceId(SentSpans.bytes(8, 8)).setFlags(0),
-                log(ERROR, "Known").setFlags(0))));
+                sent.log(ERROR, "Sampled").setTraceId(SentSpans.bytes(7, 7)),
+                sent.log(ERROR, "Unsampled").setTraceId(SentSpans.bytes(8, 8)).setFlags(0),
+                sent.log(ERROR, "Known").setFlags(0))));
 
     assertThat(events().findValuesAsText("stringValue")).containsExactly("ERROR", "Known");
     JsonNode status = client.json("/api/meshspan/status");
@@ -252,9 +238,9 @@ final class OtlpLogsTest {
   @Test
   void theNameOfAnEventIsShownForProtobufAndJson() throws Exception {
     start(BackendConfig.onFreePorts());
-    send(span());
+    send(sent.span());
 
-    export(request("shop", List.of(log(ERROR, "").setEventName("payment.declined"))));
+    export(request("shop", List.of(sent.log(ERROR, "").setEventName("payment.declined"))));
     postRecord("\"severityNumber\": 17, \"eventName\": \"payment.expired\"");
 
     assertThat(events().findValuesAsText("stringValue"))
@@ -267,13 +253,15 @@ final class OtlpLogsTest {
   @Test
   void levelsWithoutANumberAreReadForProtobufAndJson() throws Exception {
     start(BackendConfig.onFreePorts());
-    send(span());
+    send(sent.span());
     List<String> levels =
         List.of(
             "ERR", "crit", "ALERT", "ERROR2", "ERROR+2", "EMERG", "FATAL4", "WARN3", "notice",
             "INFO2");
 
-    export(request("shop", levels.stream().map(each -> log(0, "").setSeverityText(each)).toList()));
+    export(
+        request(
+            "shop", levels.stream().map(each -> sent.log(0, "").setSeverityText(each)).toList()));
     levels.forEach(each -> postRecord("\"severityText\": \"" + each + "\""));
 
     assertThat(
@@ -291,20 +279,10 @@ final class OtlpLogsTest {
         .isEqualTo("{}");
   }
 
-  private String json() {
-    return """
-        {"resourceLogs": [{"scopeLogs": [{"logRecords": [
-          {"traceId": "%s", "severityText": "warning", "body": {"stringValue": "From a file"}},
-          {"traceId": "no id", "severityNumber": "SEVERITY_NUMBER_ERROR"}], "scope": {"name": "tail"}}],
-          "resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "shop"}}]}}]}
-        """
-        .formatted(SentSpans.TRACE);
-  }
-
   @Test
   void jsonNeedsOnlyATraceIdAndInvalidRecordsAreRejectedOneByOne() {
     start(BackendConfig.onFreePorts());
-    send(span());
+    send(sent.span());
 
     assertThat(postJson("/v1/logs", json()).body())
         .contains("\"rejectedLogRecords\":\"1\"", "line 3", "traceId is not 32 hex digits");
@@ -312,89 +290,6 @@ final class OtlpLogsTest {
         .containsExactly("WARN", "From a file", "tail");
     assertThat(postJson("/v1/logs", "{\"resourceLogs\": 1}").body())
         .contains("line 1, column 18: expected a list");
-  }
-
-  @Test
-  void damagedRequestsAreDecodedOrRejectedAsMalformed() {
-    SignalDecoder logs =
-        new OtlpLogsDecoder(new OtlpDecoder(ReceiveLimits.standard()), Clock.systemUTC());
-    Random random = new Random(Long.getLong("test.seed", 1));
-    for (SignalDecoder decoder : List.of(logs, new DiscardedMetrics())) {
-      for (int i = 0; i < 2_000; i++) {
-        boolean isJson = random.nextBoolean();
-        byte[] bytes =
-            isJson
-                ? json().getBytes(UTF_8)
-                : request("shop", List.of(exception(ERROR, "Failed"))).toByteArray();
-        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
-        bytes = Arrays.copyOf(bytes, Math.min(bytes.length, random.nextInt(4 * bytes.length)));
-        try {
-          assertThat((isJson ? decoder.decodeJson(bytes) : decoder.decode(bytes)).spans())
-              .allMatch(LogSpans::isLog);
-        } catch (RejectedMessageException e) {
-          assertThat(e.kind()).isEqualTo(RejectedMessageException.Kind.MALFORMED);
-        }
-      }
-    }
-  }
-
-  @Test
-  void errorsOutsideOfTracesAreCountedOnceWithoutTheirValues() throws Exception {
-    SignalDecoder decoder =
-        new OtlpLogsDecoder(new OtlpDecoder(ReceiveLimits.standard()), Clock.systemUTC());
-    byte[] request =
-        request(
-                "shop",
-                List.of(
-                    log(
-                            ERROR,
-                            "Can't bill 'big box' (id 17) to a@example.com user=x token: abc\nmore")
-                        .clearTraceId(),
-                    log(
-                            ERROR,
-                            "Can't bill 'pen' (id f3a) to https://example.com/b user=y token: def")
-                        .setFlags(2)))
-            .toByteArray();
-    List<String> counted = new ArrayList<>();
-    try (SpanStore store = new MemoryStore(StoreLimits.ofThisJvm())) {
-      LogIngest ingest =
-          new LogIngest(
-              store,
-              batch ->
-                  batch.forEach(
-                      each ->
-                          counted.add(
-                              Attributes.text(each, LogSpans.COUNT)
-                                  + " "
-                                  + Attributes.text(each, LogSpans.TEXT))));
-
-      ingest.append(decoder.decode(request));
-      ingest.append(decoder.decode(request));
-
-      assertThat(counted).containsExactly("2 Can't bill … (id …) to … user=… token: …");
-      assertThat(store.counts().spans()).isZero();
-    }
-  }
-
-  @Test
-  void anErrorIsCountedByItsRootException() throws Exception {
-    SignalDecoder decoder =
-        new OtlpLogsDecoder(new OtlpDecoder(ReceiveLimits.standard()), Clock.systemUTC());
-    LogRecord.Builder wrapped =
-        exception(ERROR, "")
-            .clearTraceId()
-            .addAttributes(
-                entry("exception.stacktrace", text("Outer\nCaused by: a.Root: no room\n\tat b")));
-
-    assertThat(
-            decoder
-                .decode(request("shop", List.of(wrapped)).toByteArray())
-                .spans()
-                .get(0)
-                .attributes())
-        .contains(
-            Attribute.of(LogSpans.EXCEPTION_TYPE, "a.Root"),
-            Attribute.of(LogSpans.EXCEPTION_MESSAGE, "no room"));
   }
 
   @Test
@@ -450,41 +345,11 @@ final class OtlpLogsTest {
     }
   }
 
-  private Span.Builder span() {
-    return SentSpans.span(1, "order").setStartTimeUnixNano(start).setEndTimeUnixNano(start + 9_000);
-  }
-
   private void send(Span.Builder span) {
     assertThat(
             post("/v1/traces", SentSpans.of("shop", span).toByteArray(), "Content-Type", PROTOBUF)
                 .statusCode())
         .isEqualTo(200);
-  }
-
-  private LogRecord.Builder log(int severity, String body) {
-    return LogRecord.newBuilder()
-        .setTraceId(span().getTraceId())
-        .setSpanId(span().getSpanId())
-        .setFlags(1)
-        .setTimeUnixNano(start + 1_000)
-        .setSeverityNumberValue(severity)
-        .setBody(text(body));
-  }
-
-  private LogRecord.Builder exception(int severity, String body) {
-    return log(severity, body)
-        .addAttributes(entry("exception.type", text("PSQLException")))
-        .addAttributes(entry("exception.message", text("too many clients")));
-  }
-
-  private static ExportLogsServiceRequest request(String service, List<LogRecord.Builder> records) {
-    var request = ExportLogsServiceRequest.newBuilder();
-    var logs = request.addResourceLogsBuilder();
-    logs.getResourceBuilder()
-        .addAttributes(entry("service.name", text(service)))
-        .addAttributes(entry("telemetry.sdk.name", text("opentelemetry")));
-    records.forEach(logs.addScopeLogsBuilder()::addLogRecords);
-    return request.build();
   }
 
   private ExportLogsServiceResponse export(ExportLogsServiceRequest request) throws Exception {
