@@ -5,197 +5,32 @@ import static io.opentelemetry.api.common.AttributeKey.longKey;
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.meshspan.sdk.stack.ApplicationCode;
-import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.ContextStorage;
 import io.opentelemetry.context.Scope;
-import io.opentelemetry.sdk.OpenTelemetrySdk;
-import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
-import io.opentelemetry.sdk.testing.time.TestClock;
 import io.opentelemetry.sdk.trace.ReadableSpan;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanLimits;
-import io.opentelemetry.sdk.trace.data.EventData;
 import io.opentelemetry.sdk.trace.data.SpanData;
-import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real threads, whose spans have the test's clock. The test runs the sampler's rounds. */
 @SuppressWarnings("try") // scopes are only closed
 @Tag("slow")
-final class SpanSamplerTest {
-  private static final Duration ROUND = Duration.ofMillis(100);
-  private static final int MAX_THREADS = 4;
-  private static final String HERE = SpanSamplerTest.class.getName() + ".";
-  private static final AttributeKey<String> TYPE = stringKey("runtime.activity.type");
-  private static final AttributeKey<String> FUNCTION = stringKey("code.function.name");
-
-  private final TestClock clock = TestClock.create();
-  private final InMemorySpanExporter exported = InMemorySpanExporter.create();
-  private final OpenTelemetrySdk sdk =
-      OpenTelemetrySdk.builder()
-          .setTracerProvider(
-              SdkTracerProvider.builder()
-                  .setClock(clock)
-                  .addSpanProcessor(SimpleSpanProcessor.create(exported))
-                  .build())
-          .build();
-  private final ThreadContexts storage =
-      new ThreadContexts(ContextStorage.defaultStorage(), MAX_THREADS, this::tick);
-  private final Map<String, SpanProfile> profiles = new HashMap<>();
-  private final List<ReadableSpan> open = new ArrayList<>();
-  private final List<Thread> threads = new ArrayList<>();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final AtomicLong ticks = new AtomicLong();
-  private final AtomicLong progress = new AtomicLong();
-  private SpanLimits limits = SpanLimits.getDefault();
-  private ThreadFactory factory = Thread::new;
-  private volatile boolean isOver;
-  private SpanSampler sampler = sampler(ThreadReader.open());
-
-  private SpanSampler sampler(ThreadReader reader) {
-    Budget cpu = new Budget(1, Duration.ofSeconds(1), 0);
-    StackSampler stacks =
-        new StackSampler(reader, new ApplicationCode(getClass().getName()), clock::nanoTime, cpu);
-    return new SpanSampler(
-        profiles, ROUND.toNanos(), storage, reader, stacks, new UnfinishedRequests(() -> sdk));
-  }
-
-  /** Like a real clock, it never gives the same time twice. */
-  private long tick() {
-    return clock.nanoTime() + ticks.incrementAndGet();
-  }
-
-  @AfterEach
-  void stopThreads() throws InterruptedException {
-    isOver = true;
-    threads.forEach(Thread::interrupt);
-    for (Thread thread : threads) {
-      thread.join();
-    }
-  }
-
-  private Span start(SpanKind kind, Span parent) {
-    Span span =
-        sdk.getTracer("test")
-            .spanBuilder("GET /")
-            .setSpanKind(kind)
-            .setParent(Context.root().with(parent))
-            .startSpan();
-    open.add((ReadableSpan) span);
-    return span;
-  }
-
-  private Span request() {
-    return start(SpanKind.SERVER, Span.getInvalid());
-  }
-
-  private Thread run(Span span, Callable<?> work) {
-    Thread thread =
-        factory.newThread(
-            new FutureTask<>(
-                () -> {
-                  try (Scope scope = storage.attach(Context.root().with(span))) {
-                    return work.call();
-                  }
-                }));
-    threads.add(thread);
-    thread.start();
-    return thread;
-  }
-
-  private Thread park(Span span, Callable<?> work) {
-    Thread thread = run(span, work);
-    await()
-        .until(
-            () ->
-                thread.getState() == Thread.State.WAITING
-                    && LockSupport.getBlocker(thread) != null);
-    return thread;
-  }
-
-  private void rounds(int count) {
-    for (int i = 0; i < count; i++) {
-      clock.advance(ROUND);
-      sampler.sample(open, ROUND.toNanos());
-    }
-  }
-
-  private SpanData end(Span span) {
-    span.end();
-    open.remove((ReadableSpan) span);
-    return new ProfiledSpan(
-            (ReadableSpan) span, profiles.get(span.getSpanContext().getSpanId()), limits)
-        .toSpanData();
-  }
-
-  private static List<String> activities(SpanData span) {
-    return span.getEvents().stream()
-        .map(EventData::getAttributes)
-        .map(
-            each ->
-                each.get(TYPE)
-                    + " "
-                    + String.valueOf(each.get(FUNCTION)).replace(HERE, "")
-                    + " "
-                    + each.get(doubleKey("runtime.activity.duration")))
-        .toList();
-  }
-
-  private Object borrow() throws InterruptedException {
-    new Semaphore(0).acquire();
-    return this;
-  }
-
-  private Object awaitResult() throws Exception {
-    return new CompletableFuture<>().get();
-  }
-
-  private Object load() throws Exception {
-    lock.lockInterruptibly();
-    try {
-      return borrow();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private Object compute() {
-    while (!Thread.currentThread().isInterrupted()) {
-      progress.addAndGet(new ArrayList<>(Collections.nCopies(1_000, "")).size());
-    }
-    return this;
-  }
-
+final class SpanSamplerTest extends SamplerFixture {
   @ParameterizedTest
   @CsvSource({"nio-127.0.0.1-exec-1,nio-127.0.0.1-exec-1", "job of user@example.org,thread \\d+"})
   void aLockHasItsOwnerWhoseNameIsSentOnlyIfItIsPlain(String name, String sent) {
@@ -258,13 +93,6 @@ final class SpanSamplerTest {
     run(span, this::spin);
     await().until(() -> progress.get() > 0);
     return span;
-  }
-
-  private Object spin() {
-    while (!isOver) {
-      progress.lazySet(1);
-    }
-    return this;
   }
 
   @ParameterizedTest
@@ -496,7 +324,7 @@ final class SpanSamplerTest {
 
     assertThat(exported.getFinishedSpanItems())
         .allMatch(each -> each.getParentSpanContext().equals(request.getSpanContext()))
-        .flatExtracting(SpanSamplerTest::activities)
+        .flatExtracting(SamplerFixture::activities)
         .containsExactly("wait awaitResult 10.0", "wait awaitResult 20.0", "wait awaitResult 40.0");
   }
 
@@ -518,60 +346,5 @@ final class SpanSamplerTest {
     rounds(100);
 
     assertThat(profiles).isEmpty();
-  }
-
-  private void useVirtualThreads() throws Exception {
-    assumeTrue(Runtime.version().feature() >= 21, "Virtual threads need JDK 21.");
-    Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-    factory =
-        (ThreadFactory)
-            Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
-  }
-
-  @Test
-  void aVirtualThreadFreesItsSlotWithItsScope() throws Exception {
-    useVirtualThreads();
-    run(Span.getInvalid(), () -> this).join();
-
-    assertThat(storage.slots()).isEmpty();
-  }
-
-  @Test
-  void aVirtualThreadWithoutACarrierWaitsForACpu() throws Exception {
-    useVirtualThreads();
-    Span span = request();
-    Thread waiting =
-        park(
-            span,
-            () -> {
-              LockSupport.park(this);
-              return this;
-            });
-    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-      CountDownLatch mounted = new CountDownLatch(1);
-      factory
-          .newThread(
-              () -> {
-                mounted.countDown();
-                var unused = spin();
-              })
-          .start();
-      mounted.await();
-    }
-    LockSupport.unpark(waiting);
-    rounds(5);
-
-    assertThat(activities(end(span))).singleElement().asString().matches("no_cpu .* 0.5");
-  }
-
-  @Test
-  void aVirtualThreadIsSampledToo() throws Exception {
-    useVirtualThreads();
-    park(Span.getInvalid(), this::load);
-    Span span = request();
-    park(span, this::load);
-    rounds(5);
-
-    assertThat(activities(end(span))).containsExactly("lock load 0.5");
   }
 }
