@@ -20,6 +20,8 @@
     <!-- for the synthetic mesh and its histogram; the command itself runs as a process -->
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-linearizability</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-testing</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>compile</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-demo-load</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-kafka-cluster</artifactId></dependency>
     <dependency><groupId>io.meshspan</groupId><artifactId>meshspan-zookeeper-cluster</artifactId></dependency>

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "interfaces")
 public final class InterfaceBench implements Callable<Integer> {
-  private static final int ROUNDS = 5;
+  private static final int ROUNDS = 3;
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String NODE = "node-1";
   private static final String QUERY = "{ status = error }";

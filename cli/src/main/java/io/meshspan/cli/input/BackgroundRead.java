@@ -27,7 +27,6 @@ public final class BackgroundRead implements AutoCloseable {
 
   /** Begins to read. */
   public BackgroundRead(List<Path> files, CommandLine command) {
-    SpanInputs.requireReadable(files);
     err = command.getErr();
     status = StatusLine.to(command.getOut());
     inputs = new SpanInputs(notice -> target.thenRun(() -> print(notice)).join());

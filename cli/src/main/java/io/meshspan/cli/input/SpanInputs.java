@@ -38,7 +38,12 @@ public final class SpanInputs {
     this.notices = notice -> notices.accept(Printable.line(notice));
   }
 
-  static void requireReadable(List<Path> paths) {
+  /**
+   * Reads all paths, also after a damaged file.
+   *
+   * @throws UserErrorException before reading anything, if a path does not exist
+   */
+  public void read(List<Path> paths, SpanFileSet into) {
     for (Path path : paths) {
       if (!path.equals(STANDARD_INPUT) && (path.toString().isEmpty() || !Files.isReadable(path))) {
         throw new UserErrorException(
@@ -48,15 +53,6 @@ public final class SpanInputs {
                     + ": specify a readable file or folder, or - for standard input"));
       }
     }
-  }
-
-  /**
-   * Reads all paths, also after a damaged file.
-   *
-   * @throws UserErrorException before reading anything, if a path does not exist
-   */
-  public void read(List<Path> paths, SpanFileSet into) {
-    requireReadable(paths);
     for (Path path : paths) {
       if (!path.equals(STANDARD_INPUT) && Files.isDirectory(path)) {
         readFolder(path, into);
